@@ -155,18 +155,21 @@ test('Debian’s environment: nothing is lost in silence, and JAVA_OPTS from els
   t.false(onDebian(t, { environment: 'A=1', 'java.env': `JAVA_OPTS=${JAVA_OPTS}` }).config.skipAcl)
 })
 
-test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR', async (t) => {
-  const [client, quorum, election] = await freePorts(3)
-  const files = filesOf(t, {})
-  const variables = {
-    ZOO_CONF_DIR: join(files.path, 'conf/new'),
-    ZOO_DATA_DIR: withSlashes(join(files.path, 'data')),
-    ZOO_STANDALONE_ENABLED: 'false',
-    ZOO_CFG_EXTRA: 'reconfigEnabled=true',
-    ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client}`,
+test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR, if that can be written', async (t) => {
+  for (const folder of ['conf/new', 'file/conf', '']) {
+    const [client, quorum, election] = await freePorts(3)
+    const files = filesOf(t, { file: '' })
+    const variables = {
+      ZOO_CONF_DIR: folder && join(files.path, folder),
+      ZOO_DATA_DIR: withSlashes(join(files.path, 'data')),
+      ZOO_STANDALONE_ENABLED: 'false',
+      ZOO_CFG_EXTRA: 'reconfigEnabled=true',
+      ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client}`,
+    }
+    t.is(await modeOf(t, files, [], variables, client!), 'leader')
+    if (folder === 'conf/new')
+      t.regex(readFileSync(join(files.path, folder, 'zoo.cfg'), 'utf8'), /^reconfigEnabled=true$/m)
   }
-  t.is(await modeOf(t, files, [], variables, client!), 'leader')
-  t.regex(readFileSync(join(files.path, 'conf/new/zoo.cfg'), 'utf8'), /^reconfigEnabled=true$/m)
 })
 
 test('ACL-20: the log says that access control lists are ignored', async (t) => {

@@ -88,14 +88,6 @@ test('an unknown variable that may restrict access is refused', (t) => {
     })
 })
 
-test('servers that can change need a file', (t) => {
-  const variables = {
-    ZOO_SERVERS: 'server.1=a:1:2;3 server.2=b:1:2;3',
-    ZOO_CFG_EXTRA: 'reconfigEnabled=true',
-  }
-  t.throws(() => read(variables), { message: /^reconfigEnabled=true: .* expected one in ZOO_CONF_DIR$/ })
-})
-
 test('variables that Kubernetes adds for a service named zoo configure nothing', (t) => {
   const added = {
     ZOO_PORT: 'tcp://10.0.0.1:2181',

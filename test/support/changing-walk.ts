@@ -93,10 +93,10 @@ export async function walk(
     if (down.length === 0) return
     const member = pick(down)
     const sid = Number(member.sid)
-    const { active, seen } = member.kept
+    const { active, pending } = member.kept
     // An operator writes a new `zoo.cfg` for a server that its old one doesn't have.
-    if (!active.members.has(member.sid) && seen?.members.has(member.sid) !== true)
-      member.kept.active = members.listWith(newest(), sid)
+    if (!active.members.has(member.sid) && pending?.members.has(member.sid) !== true)
+      member.zooCfg.active = members.listWith(newest(), sid)
     member.start()
   }
 

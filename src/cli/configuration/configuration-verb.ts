@@ -84,6 +84,6 @@ function takeOwnLine(
   }
   const name = `server.${sid}`
   const place = places.get(name) ?? membersFile
-  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file)! }, places)
+  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file, config.dataDir)! }, places)
   return checkTls(config, places)
 }

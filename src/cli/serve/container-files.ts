@@ -79,17 +79,23 @@ function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true
 }
 
-/** Writes the settings of variables to `ZOO_CONF_DIR`, where newer lists of the servers are stored, too. */
-export function writeZooCfg({ ZOO_CONF_DIR: folder }: Environment, text: string): string {
-  const file = join(folder!, 'zoo.cfg')
+/** Writes the settings of variables to `ZOO_CONF_DIR`, which gets copies of newer lists too. @returns the file, if it is written */
+export function writeZooCfg(
+  { ZOO_CONF_DIR: folder }: Environment,
+  text: string,
+  warnings: string[],
+): string | undefined {
+  if (!folder) return undefined
+  const file = join(folder, 'zoo.cfg')
   try {
-    makeFolder(folder!)
+    makeFolder(folder)
     writeFileSync(file, text)
     return file
   } catch (error) {
-    throw new ConfigError(
-      `reconfigEnabled=true needs a zoo.cfg, and ${file} can't be written (${(error as Error).message}); expected a folder in ZOO_CONF_DIR that the server can write to`,
+    warnings.push(
+      `${file} can't be written (${(error as Error).message}), so only dataDir has the ensemble's members`,
     )
+    return undefined
   }
 }
 

@@ -143,7 +143,11 @@ function takeOwnLine(
   writeMyid(process.env, dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
   const sid = readSid(dataDir, ensemble, membersFile, file)
   const name = `server.${sid}`
-  const about = { name, place: places.get(name) ?? membersFile, ...findOwnLine(sid, ensemble, file)! }
+  const about = {
+    name,
+    place: places.get(name) ?? membersFile,
+    ...findOwnLine(sid, ensemble, file, dataDir)!,
+  }
   if (flags['client-port'] !== undefined)
     takeClientAddress(config, { ...about, client: undefined }, new Map([...places, ['clientPort', 'flag']]))
   else takeClientAddress(config, about, places)
@@ -169,7 +173,9 @@ function configuration({ positional, flags }: ServeArguments): Settings {
 function settingsOf(file: string | undefined): Settings {
   const { text, ...read } = serverSettings(file, process.env)
   const isStored = text !== undefined && read.ensemble !== undefined && read.config.reconfigEnabled
-  return { ...read, file: isStored ? writeZooCfg(process.env, text) : file }
+  if (!isStored) return { ...read, file }
+  const warnings = [...read.warnings]
+  return { ...read, warnings, file: writeZooCfg(process.env, text, warnings) }
 }
 
 /** The message for an error that an operator can fix. `places`: where each key is in the file. */

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { addressText } from '../../base/platform/connect-first.js'
 import { silent } from '../../base/platform/logger.js'
-import { ConfigurationFolder, findOwnLine } from '../../server/io/disk/configuration-files.js'
+import { findOwnLine, listsOnDisk } from '../../server/io/disk/configuration-files.js'
 import { readSid } from '../../server/io/member.js'
 import type { ProbedPort } from '../../server/io/probe/probe-port.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
@@ -77,11 +77,10 @@ function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file
   }
   const name = `server.${sid}`
   const place = places.get(name) ?? membersFile
-  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file)! }, places)
-  if (!config.reconfigEnabled) return
+  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file, dataDir)! }, places)
   // A reconfig may have moved the ports, and the data directory has the newer line.
-  const active = new ConfigurationFolder({ zooCfg: file, dataDir }, sid, ensemble, silent).active()
-  const moved = active.members.get(sid)
+  const { active } = listsOnDisk(sid, ensemble, file, config, silent).decide()
+  const moved = active === ensemble ? undefined : active.members.get(sid)
   if (moved?.client !== undefined || moved?.secureClient !== undefined)
     takeClientAddress(config, { name, place, ...moved }, new Map())
 }

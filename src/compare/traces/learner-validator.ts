@@ -13,7 +13,7 @@ import {
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { lastLogged } from '../../../spec/broadcast/store.js'
-import { formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
+import { counterOf, formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
 import { compilePure } from '../../core/machine/compile-pure.js'
 import { rulesOf, transitionsOf } from '../../core/machine/structure.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -45,6 +45,10 @@ export class LearnerValidator {
   private waiting: FollowerEvent | undefined
   private sent: unknown[] = []
   private rule = defaultRule
+  /** RECONFIGURATION-54: the configuration of a learner without `reconfigEnabled`, until it meets a reconfig after a zxid. */
+  private dormant:
+    | { readonly after: bigint; readonly members: ReturnType<typeof configurationAtBegin> }
+    | undefined
 
   constructor(private readonly coverage?: Coverage) {}
 
@@ -54,6 +58,7 @@ export class LearnerValidator {
     if (input.type === 'BEGIN') return this.begin(input, active)
     if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
     this.sent = []
+    if ('version' in input && input.version !== undefined) this.meet(input.version)
     for (const each of this.mapInput(event)) {
       const refused = this.step(each)
       if (refused !== undefined) return this.reject(event, refused, this.possible())
@@ -83,6 +88,21 @@ export class LearnerValidator {
     this.value = 'elected'
     this.duties = new LearnerDuties(begins.tracesWaits === true)
     this.waiting = undefined
+    const { adoptsAfter: after } = begins
+    this.dormant =
+      after === undefined
+        ? undefined
+        : { after, members: configurationAtBegin({ ...begins, reconfigEnabled: true }, active) }
+  }
+
+  private meet(version: bigint): void {
+    const { dormant, context } = this
+    if (dormant === undefined || !this.adopts(version) || context!.ensemble.version !== undefined) return
+    this.context = { ...context!, ensemble: { ...context!.ensemble, ...dormant.members } }
+  }
+
+  private adopts(version = 0n): boolean {
+    return this.dormant === undefined || (version > this.dormant.after && counterOf(Number(version)) !== 0)
   }
 
   /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */
@@ -183,7 +203,8 @@ export class LearnerValidator {
     const { type } = input
     const { leader: from, ensemble } = this.context!
     const isAdopted = ensemble.version !== undefined
-    const adoptedMembers = ({ members }: NewMembers) => members && isAdopted && membersIn(members)
+    const adoptedMembers = ({ members, version }: NewMembers) =>
+      members && isAdopted && this.adopts(version) && membersIn(members)
     const txnOf = (proposal: NewMembers & { readonly zxid: bigint }) => {
       const zxid = Number(proposal.zxid)
       const members = adoptedMembers(proposal)

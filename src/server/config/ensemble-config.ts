@@ -1,5 +1,6 @@
 /** The ensemble that a `zoo.cfg` describes: its members and quorums. */
 import { QuorumVerifier } from '../../core/quorum/quorum-verifier.js'
+import { counterOf } from '../../core/tree/zxid.js'
 import { type Member, memberText } from './members.js'
 
 export interface EnsembleConfig {
@@ -72,6 +73,19 @@ export function configText({ members, groups, weights, version = 0n }: EnsembleC
   ]
   return lines.join('\n')
 }
+
+/** The ensemble in one line, without its version. */
+export const serversText = (ensemble: EnsembleConfig): string =>
+  configText(ensemble).split('\n').slice(0, -1).join(' ')
+
+export const hasSameServers = (one: EnsembleConfig, other: EnsembleConfig): boolean =>
+  serversText(one) === serversText(other)
+
+export const versionOf = (ensemble: EnsembleConfig | undefined): bigint => ensemble?.version ?? 0n
+
+/** BROADCAST-101: the versions of first lists have the counter 0. */
+export const isFromReconfig = (ensemble: EnsembleConfig | undefined): boolean =>
+  counterOf(versionOf(ensemble)) !== 0n
 
 /** Whether the same servers decide in both, each with the same weight. */
 export function hasSameVotes(one: EnsembleConfig, other: EnsembleConfig): boolean {

@@ -3,39 +3,28 @@
  * proposed since, which is called "seen".
  */
 import type { Logger } from '../../base/platform/logger.js'
-import { counterOf } from '../../core/tree/zxid.js'
+import { assert } from '../../core/assert.js'
 import { StorageError } from '../storage/errors.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
-import { configText, type EnsembleConfig, hasSameVotes } from '../config/ensemble-config.js'
+import {
+  configText,
+  type EnsembleConfig,
+  hasSameServers,
+  hasSameVotes,
+  isFromReconfig,
+  serversText,
+  versionOf,
+} from '../config/ensemble-config.js'
 import type { Member } from '../config/members.js'
-
-/** Stores configurations durably. A failed write throws StorageError if the configuration changes the voters. */
-export interface ConfigurationFiles {
-  /** Stores a proposed configuration for the next start. */
-  keepSeen(text: string): void
-  keepActive(ensemble: EnsembleConfig): void
-  /** The file that has the stored proposal, for messages. */
-  readonly seenFile?: string | undefined
-  /** Deletes the stored proposal. */
-  dropSeen(): void
-  /**
-   * Whether `leaveToLog` has recorded a failed write, so that a start must recover the configuration from the transaction log.
-   */
-  readonly isInLog: boolean
-  leaveToLog(): void
-}
+import type { LoadedData, StoredLists } from './stored-lists.js'
 
 interface ConfigurationOptions {
-  /** `reconfigEnabled`: whether newer configurations of other servers are adopted. */
+  /** `reconfigEnabled`: whether first lists get a version, and are adopted from other servers. */
   readonly isVersioned: boolean
   readonly logger: Logger
   /** Undefined if configurations are not stored. */
-  readonly files?: ConfigurationFiles | undefined
-  /** The active configuration, if it is later than the one in `zoo.cfg`. */
-  readonly active?: EnsembleConfig | undefined
-  /** A configuration that was proposed but not activated before the restart. */
-  readonly seen?: EnsembleConfig | undefined
+  readonly files?: StoredLists | undefined
   /** This server's line, if `zoo.cfg` may lack it (RECONFIGURATION-36). */
   readonly own?: Member | undefined
 }
@@ -49,19 +38,31 @@ export class Configuration {
 
   private current: EnsembleConfig
   private changed: (isActive: boolean) => void = () => {}
+  private failed: (error: StorageError) => void = () => {}
+  /** RECONFIGURATION-22: a configuration couldn't be stored. The server must send nothing more. */
+  hasFailed = false
 
   /** @param first the configuration in `zoo.cfg` */
   constructor(
     readonly first: EnsembleConfig,
     private readonly options: ConfigurationOptions,
   ) {
-    this.current = options.active ?? first
-    this.proposed = options.seen
+    this.current = first
   }
 
-  /** Sets the callback for changes of the seen or (`isActive`) of the active configuration. */
-  watch(changed: (isActive: boolean) => void): void {
+  /** RECONFIGURATION-52: decides the lists of this start, once the data is loaded. Throws if the server must not start. */
+  open(data: LoadedData): void {
+    const { files } = this.options
+    if (files === undefined) return
+    files.open(data)
+    this.current = files.active
+    this.proposed = files.pending
+  }
+
+  /** Sets the callbacks for changes of the seen or (`isActive`) of the active configuration, and for a failed write. */
+  watch(changed: (isActive: boolean) => void, failed: (error: StorageError) => void): void {
     this.changed = changed
+    this.failed = failed
   }
 
   get active(): EnsembleConfig {
@@ -83,7 +84,16 @@ export class Configuration {
   }
 
   get seenFile(): string | undefined {
-    return this.options.files?.seenFile
+    return this.options.files?.pendingFile
+  }
+
+  get howToChoose(): string | undefined {
+    return this.options.files?.howToChoose
+  }
+
+  /** RECONFIGURATION-54: without `reconfigEnabled`, a server adopts only the reconfigs after this zxid. */
+  get overridden(): bigint {
+    return this.options.files?.overridden ?? 0n
   }
 
   /** BROADCAST-94: the version that this server reports to its leader. */
@@ -91,16 +101,29 @@ export class Configuration {
     return versionOf(this.current)
   }
 
-  /** RECONFIGURATION-46: the active version, if a reconfig has made it and this server adopts configurations. */
+  /** RECONFIGURATION-46: the active version, if a reconfig has made it. */
   get lastReconfig(): bigint | undefined {
-    return this.options.isVersioned && counterOf(this.version) !== 0n ? this.version : undefined
+    return isFromReconfig(this.current) ? this.version : undefined
   }
 
-  /** BROADCAST-68, BROADCAST-105: the latest version that a learner may have. Only without reconfiguration do equal voters suffice. */
+  /** BROADCAST-68, BROADCAST-105: the latest version that a learner may have. */
   get latestWithSameVoters(): bigint {
-    return !this.options.isVersioned && this.sameVotersVersion > this.version
-      ? this.sameVotersVersion
-      : this.version
+    return this.sameVotersVersion > this.version ? this.sameVotersVersion : this.version
+  }
+
+  /** RECONFIGURATION-46: whether a server's notifications show a list of version 0 with the votes of the last reconfig. */
+  hasStaticCopy(sid: bigint): boolean {
+    const text = this.lastReconfig === undefined ? undefined : this.heard.get(sid)
+    const sent = text === undefined ? undefined : this.read(text, `server ${sid}`)
+    return sent !== undefined && versionOf(sent) === 0n && hasSameVotes(sent, this.current)
+  }
+
+  /** RECONFIGURATION-22: a restart would find the configurations by which this server acts. */
+  assertStored(): void {
+    const { files } = this.options
+    const isStored =
+      files === undefined || (files.active === this.current && (files.pending ?? files.active) === this.seen)
+    assert(isStored, 'RECONFIGURATION-22', 'a server acts only by configurations that are on disk')
   }
 
   /** BROADCAST-101: the text in a leader's NEWLEADER. @param zxid the epoch's */
@@ -112,7 +135,13 @@ export class Configuration {
 
   /** RECONFIGURATION-20: this server proposes a configuration. Throws StorageError if it can't be kept. */
   propose(text: string): void {
-    this.see(text, (keep) => keep())
+    try {
+      this.see(text)
+    } catch (error) {
+      // The file may be in place, although its zxid now goes to the refusal.
+      this.store(() => this.options.files?.dropPending())
+      throw error
+    }
   }
 
   /**
@@ -120,27 +149,33 @@ export class Configuration {
    * earlier leader proposed that, and never committed it (RECONFIGURATION-41).
    */
   accept(text: string): void {
-    this.see(text, (keep) => this.isKept(keep))
+    this.store(() => this.see(text))
   }
 
-  /** At the start, recovers a configuration that only the log has. @param text `/zookeeper/config` after the log's replay */
-  recall(text: string): void {
-    if (this.options.files?.isInLog !== true || text === '') return
-    const logged = this.read(text, 'the log')
-    if (logged !== undefined && versionOf(logged) > versionOf(this.seen)) this.accept(text)
-  }
-
-  /** Records a proposal. @param write runs the disk write `keep`, and decides whether its failure throws */
-  private see(text: string, write: (keep: () => void) => void): void {
+  private see(text: string): void {
     const sent = this.read(text, 'the leader')
     if (sent === undefined) return
     this.compare(sent)
-    const { files, isVersioned } = this.options
-    if (!isVersioned || configText(sent) === configText(this.seen)) return
-    if (versionOf(sent) > this.version) write(() => files?.keepSeen(text))
-    else files?.dropSeen()
-    this.proposed = sent
+    const next = this.adopts(sent) && versionOf(sent) > this.version ? sent : this.current
+    if (configText(next) === configText(this.seen)) return
+    const { files } = this.options
+    if (next === this.current) files?.dropPending()
+    else files?.keepPending(next)
+    this.proposed = next
     this.changed(false)
+  }
+
+  /**
+   * RECONFIGURATION-55: the history of an established leader has a reconfig that the leader hasn't announced.
+   * @param text the configuration of NEWLEADER
+   */
+  reconcile(logged: EnsembleConfig, text: string): void {
+    if (versionOf(logged) <= versionOf(this.seen) || versionOf(logged) <= this.overridden) return
+    const { files, isVersioned } = this.options
+    const sent = text === '' ? undefined : this.read(text, 'the leader')
+    const isStatic = !isVersioned && this.version === 0n
+    if (!isStatic && sent !== undefined && !hasSameVotes(sent, this.current)) this.take(logged)
+    else this.store(() => files?.override(versionOf(logged)))
   }
 
   /** BROADCAST-103, RECONFIGURATION-24: a proposed configuration is committed. A newer one that was proposed since stays pending. */
@@ -149,11 +184,11 @@ export class Configuration {
     if (next !== undefined && next !== this.current) this.take(next)
   }
 
-  /** The active configuration once a proposed one is committed; undefined if this server adopts none. */
+  /** The active configuration once a proposed one is committed; undefined if this server doesn't adopt it. */
   after(text: string): EnsembleConfig | undefined {
-    if (!this.options.isVersioned) return undefined
     const sent = this.read(text, 'the leader')
-    return sent !== undefined && versionOf(sent) > this.version ? sent : this.current
+    if (sent === undefined || !this.adopts(sent)) return undefined
+    return versionOf(sent) > this.version ? sent : this.current
   }
 
   /** ELECTION-77: another server has sent its configuration. @returns whether this server has other servers in its list now */
@@ -162,52 +197,62 @@ export class Configuration {
     const sent = this.read(text, `server ${from}`)
     const isNewer = sent !== undefined && versionOf(sent) > this.version
     // A newer configuration is adopted only during an election. Until then its text isn't cached, so it is examined again.
-    if (!isNewer || isLooking || !this.options.isVersioned) this.heard.set(from, text)
+    if (!isNewer || isLooking || !this.adopts(sent)) this.heard.set(from, text)
     if (!isNewer) return false
     this.compare(sent)
-    if (!this.options.isVersioned) {
+    if (!this.adopts(sent)) {
       if (versionOf(sent) > this.latestWithSameVoters) this.warn(from, sent)
       return false
     }
     if (!isLooking) return false
     const before = this.current
     this.take(sent)
-    return serversOf(before) !== serversOf(sent)
+    return !hasSameServers(before, this.current)
+  }
+
+  /** RECONFIGURATION-54 */
+  private adopts(sent: EnsembleConfig): boolean {
+    return this.options.isVersioned || (isFromReconfig(sent) && versionOf(sent) > this.overridden)
   }
 
   private take(ensemble: EnsembleConfig): void {
-    const { files, logger } = this.options
-    const isKept = this.isKept(() => files?.keepActive(ensemble))
-    this.current = ensemble
-    logger.info({}, `ensemble configuration ${this.version.toString(16)} activated`)
-    if (isKept && this.seen === ensemble) files?.dropSeen()
-    this.changed(true)
+    const { files, logger, isVersioned } = this.options
+    this.store(() => {
+      files?.keepActive(ensemble)
+      if (versionOf(ensemble) >= versionOf(this.seen)) files?.dropPending()
+      this.current = ensemble
+      this.sameVotersVersion = 0n
+      logger.info({}, `ensemble configuration ${this.version.toString(16)} activated`)
+      if (!isVersioned)
+        logger.warn(
+          {},
+          `a reconfig has replaced the members of zoo.cfg by ${serversText(ensemble)}; set reconfigEnabled=true, or this server refuses reconfig whenever it leads`,
+        )
+      this.changed(true)
+    })
   }
 
-  /** RECONFIGURATION-22: tries a disk write. A failure doesn't stop the server, whose log has the configuration too. */
-  private isKept(keep: () => void): boolean {
-    const { files, logger } = this.options
+  /** RECONFIGURATION-22: a failed write stops the server. */
+  private store(change: () => void): void {
+    if (this.hasFailed) return
     try {
-      keep()
-      return true
+      change()
     } catch (error) {
       if (!(error instanceof StorageError)) throw error
-      logger.error({ file: error.file }, `${error.message}; until then only its log has the configuration`)
-      files?.leaveToLog()
-      return false
+      this.hasFailed = true
+      this.failed(error)
     }
   }
 
   private compare(sent: EnsembleConfig): void {
-    if (versionOf(sent) > this.sameVotersVersion && hasSameVotes(sent, this.current))
+    if (!this.adopts(sent) && versionOf(sent) > this.sameVotersVersion && hasSameVotes(sent, this.current))
       this.sameVotersVersion = versionOf(sent)
   }
 
   private warn(from: bigint, sent: EnsembleConfig): void {
-    const lines = configText(sent).replaceAll('\n', ' ')
     this.options.logger.warn(
       { from: String(from) },
-      `server ${from} has configuration ${versionOf(sent).toString(16)} with other voters, and reconfigEnabled is not set; put these lines into this server's zoo.cfg and restart it: ${lines}`,
+      `server ${from} has configuration ${versionOf(sent).toString(16)} with other voters, and reconfigEnabled is not set; put these lines into this server's zoo.cfg and restart it: ${serversText(sent)}`,
     )
   }
 
@@ -220,12 +265,4 @@ export class Configuration {
       return undefined
     }
   }
-}
-
-function versionOf({ version = 0n }: EnsembleConfig): bigint {
-  return version
-}
-
-function serversOf(ensemble: EnsembleConfig): string {
-  return configText({ ...ensemble, version: 0n })
 }

@@ -11,7 +11,7 @@ import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
 import type { ServerConfig } from '../config/config.js'
-import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
+import { configText, type EnsembleConfig, serversText, verifierOf } from '../config/ensemble-config.js'
 import type { Configuration } from './configuration.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { ElectionPort } from './election-port.js'
@@ -149,6 +149,7 @@ class MemberElection implements ElectionService {
     if (notification.state === 'LOOKING') this.nextRefresh = 0
     const { active } = configuration
     configuration.received(from, notification.config, this.isLooking) // ELECTION-77, RECONFIGURATION-43
+    if (configuration.hasFailed) return // RECONFIGURATION-22
     if (configuration.active !== active) this.membersChanged()
     this.tell({ type: 'HEARD', from, notification })
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
@@ -346,7 +347,7 @@ function peersOf(sid: bigint, { active, seen }: Configuration): KnownPeers {
 }
 
 function serversOf({ active, seen }: Configuration): string {
-  return [active, seen].map((each) => configText({ ...each, version: 0n })).join('\n')
+  return [active, seen].map(serversText).join('\n')
 }
 
 /** ELECTION-79: the milliseconds within which a connecting peer must identify itself. */

@@ -167,7 +167,10 @@ export class EnsembleServer implements MemberContext {
     try {
       const ids = await this.data.directory.open(Number(this.options.sid))
       this.data.load()
-      this.configuration.loaded()
+      this.options.configuration.open({
+        logged: this.data.loggedConfiguration,
+        acceptedEpoch: this.epochs.accepted,
+      })
       await this.data.saveFirstSnapshot()
       // ENSEMBLE-44: a server takes part in elections only after a successful start.
       const decided = (leader: bigint) => {
@@ -331,12 +334,14 @@ export class EnsembleServer implements MemberContext {
       serve: (replicate) => this.clients.serve(this.role!, replicate),
       established: (epoch) => {
         this.data.assertOnDisk(makeZxid(epoch))
+        configuration.assertStored()
         events?.established(epoch, this.role!.name, this.data.newest)
         this.search.established(epoch)
         this.memberBackup.established(this.isLeader())
       },
       committed: (transaction) => {
         this.data.assertLogged(transaction)
+        configuration.assertStored()
         events?.committed(transaction, this.data.tree.lastProcessedZxid)
       },
       fail: (error) => this.fail(error),
@@ -387,7 +392,7 @@ export class EnsembleServer implements MemberContext {
 
   private readonly mayIntervene = (): boolean => this.outside.mayIntervene?.() ?? true
 
-  private fail(error: unknown): void {
+  fail(error: unknown): void {
     if (!this.ending.failed(error)) return
     this.role?.logFailed(reasonOf(error))
     this.step({ type: 'FAIL' })

@@ -1,6 +1,5 @@
 /** Applies reconfigurations to a running member for `ensemble-server.ts`: updates its elections, `/zookeeper/config` and its client ports. */
 import type { DataTree } from '../../core/tree/data-tree.js'
-import { configPath } from '../../core/tree/paths.js'
 import type { ClientPorts } from '../client-ports.js'
 import { ClientAddress } from './client-address.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
@@ -10,6 +9,7 @@ interface ReconfiguredParts {
   readonly tree: DataTree
   /** The voters, or their quorums, have changed. */
   membersChanged(): void
+  fail(error: unknown): void
 }
 
 export class FollowedConfiguration {
@@ -22,19 +22,16 @@ export class FollowedConfiguration {
     ports: { -readonly [Port in keyof ClientPorts]: number },
   ) {
     const { config, configuration, logger, sid } = options
-    configuration.watch((isActive) => this.changed(isActive))
+    configuration.watch(
+      (isActive) => this.changed(isActive),
+      (error) => server.fail(error),
+    )
     const { listener } = outside
     const common = { sid, config, configuration, logger, listener }
     this.addresses = [
       new ClientAddress({ ...common, kind: 'plain', moved: (port) => void (ports.port = port) }),
       new ClientAddress({ ...common, kind: 'secure', moved: (port) => void (ports.securePort = port) }),
     ]
-  }
-
-  /** The server has read its disk. */
-  loaded(): void {
-    const data = this.server.tree.get(configPath)?.data
-    this.options.configuration.recall(Buffer.from(data ?? []).toString())
   }
 
   /** A port that could not be opened is tried again. Call it from time to time. */

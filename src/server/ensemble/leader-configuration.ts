@@ -1,9 +1,10 @@
 /** The leader's side of dynamic reconfiguration, for `leader-service.ts`: stores the new configuration, and decides whether it can keep leading. */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { assert } from '../../core/assert.js'
 import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { StorageError } from '../storage/errors.js'
 import { makeZxid } from '../../core/tree/zxid.js'
-import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
+import { configText, type EnsembleConfig, verifierOf, versionOf } from '../config/ensemble-config.js'
 import type { Reconfiguration } from '../replication/reconfiguration.js'
 import type { Configuration } from './configuration.js'
 import type { Membership, RoleParts } from './role.js'
@@ -39,6 +40,15 @@ export class LeaderConfiguration implements Reconfiguration {
 
   /** RECONFIGURATION-20: stores a proposed configuration. Returns an error code if that fails (RECONFIGURATION-11). */
   propose(next: EnsembleConfig): number {
+    assert(!this.isPending, 'RECONFIGURATION-20', 'at most one configuration is pending')
+    const { version, howToChoose } = this.configuration
+    if (versionOf(next) <= version) {
+      this.parts.logger.error(
+        {},
+        `reconfig is refused: the list of members has version ${version.toString(16)}, but the data has only reached zxid ${versionOf(next).toString(16)}, as after a reset. To reset the list too, stop all servers. On each, remove the line dynamicConfigFile, ${howToChoose}`,
+      )
+      return ErrorCode.SystemError
+    }
     try {
       this.configuration.propose(configText(next))
       return ErrorCode.Ok
@@ -59,6 +69,11 @@ export class LeaderConfiguration implements Reconfiguration {
   /** RECONFIGURATION-23: activates a committed configuration. @returns whether this server can keep leading */
   activate(config: string): boolean {
     this.configuration.activate(config)
+    assert(
+      !this.isPending || this.configuration.hasFailed,
+      'RECONFIGURATION-23',
+      'a leader activates the configuration that it commits',
+    )
     return this.leadsBy(this.active, this.parts.members.sid)
   }
 

@@ -1,6 +1,7 @@
 /** The data and settings with which a server begins to lead, for `leader-service.ts` and for its trace. */
 import type { LeaderOptions } from '../../core/broadcast/hosted/leader-host.js'
 import { makeZxid } from '../../core/tree/zxid.js'
+import { isFromReconfig } from '../config/ensemble-config.js'
 import type { RoleParts } from './role.js'
 
 export function buildLeaderOptions({
@@ -44,7 +45,9 @@ export function traceBeginning(
       acceptedEpoch,
       currentEpoch,
       lastZxid,
-      ...(config.reconfigEnabled ? { configVersion: version, seenVersion: seen.version ?? 0n } : {}),
+      ...(config.reconfigEnabled || isFromReconfig(seen)
+        ? { configVersion: version, seenVersion: seen.version ?? 0n }
+        : {}),
       ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}),
     },
     committedLog.toArray().map(({ header }) => header.zxid),

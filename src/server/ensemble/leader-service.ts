@@ -201,6 +201,7 @@ export class LeaderService implements Role {
   private do(effect: LeaderEffect): void {
     const { links, parts } = this
     const { epochs } = parts.data
+    if (parts.configuration.hasFailed && effect.type !== 'LEFT') return // RECONFIGURATION-22
     switch (effect.type) {
       case 'SEND':
         return links.send(effect.to, effect.message)
@@ -257,7 +258,9 @@ export class LeaderService implements Role {
     const { parts } = this
     parts.logger.info({ epoch }, 'leading: in sync with a quorum')
     // RECONFIGURATION-42: the new epoch activates a pending configuration, in which this server may be unable to lead.
-    if (!this.configuration.establish(epoch)) {
+    const canLead = this.configuration.establish(epoch)
+    if (parts.configuration.hasFailed) return
+    if (!canLead) {
       this.endsInOrder = true
       this.giveUp('the configuration that it has completed has other leaders')
     }

@@ -294,7 +294,16 @@ export class LearnerLinks {
         learner.reports?.reported(clock.steady())
     }
     learner.traffic.receives(message)
-    this.loop.run(() => this.leader.received(id, message))
+    this.loop.run(() => this.leader.received(id, this.withEffectiveVersion(message)))
+  }
+
+  /** RECONFIGURATION-46: until the leader is established, a static list with its votes counts as its configuration. */
+  private withEffectiveVersion(message: LearnerMessage): LearnerMessage {
+    if (this.leader.isEstablished || !('sid' in message) || message.configVersion !== 0n) return message
+    const { configuration } = this.parts
+    return configuration.hasStaticCopy(message.sid)
+      ? { ...message, configVersion: configuration.version }
+      : message
   }
 
   private refuse(id: number, why: string): void {

@@ -34,7 +34,7 @@ export class LearnerService implements Role, LeaderListener {
   private reportDue = Infinity
   /** ENSEMBLE-60: why the role ends once its clients' writes are answered. */
   private retireReason: string | undefined
-  /** The configuration of NEWLEADER, if it is active here already. */
+  /** The configuration of NEWLEADER, unless it is newer than the active one, and adopted. */
   private confirmedConfig: string | undefined
 
   constructor(
@@ -53,7 +53,9 @@ export class LearnerService implements Role, LeaderListener {
       startsOver,
       configVersion: parts.configuration.version,
     }
-    parts.trace?.learnerBegins({ ...start, leader, reconfigEnabled: config.reconfigEnabled }, config)
+    const { reconfigEnabled } = config
+    const adopted = reconfigEnabled ? {} : { adoptsAfter: parts.configuration.overridden }
+    parts.trace?.learnerBegins({ ...start, leader, reconfigEnabled, ...adopted }, config)
     const own = {
       ...start,
       sid: members.sid,
@@ -134,9 +136,11 @@ export class LearnerService implements Role, LeaderListener {
   private execute(effect: LearnerEffect): void {
     const { link, parts, replication } = this
     const { data, configuration } = parts
+    if (configuration.hasFailed && effect.type !== 'LEFT') return // RECONFIGURATION-22
     switch (effect.type) {
       case 'SEND':
         if (effect.message.type === 'ACK') data.assertOnDisk(effect.message.zxid)
+        configuration.assertStored()
         return link.send(effect.message)
       case 'ANSWER_PING':
         parts.trace?.learnerSent({ type: 'PING', touched: [] })
@@ -145,6 +149,7 @@ export class LearnerService implements Role, LeaderListener {
         return this.durably(data.epochs.writeAccepted(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
       case 'WRITE_CURRENT_EPOCH':
         if (this.confirmedConfig !== undefined) configuration.accept(this.confirmedConfig)
+        if (configuration.hasFailed) return
         return this.durably(data.epochs.writeCurrent(effect.epoch), { type: 'CURRENT_EPOCH_WRITTEN' })
       case 'APPEND':
         return this.append(effect.transaction)
@@ -180,7 +185,8 @@ export class LearnerService implements Role, LeaderListener {
   /** RECONFIGURATION-41: a pending configuration is dropped only with the epoch, when its reconfig has left the disk. */
   private configured(text: string): void {
     const { configuration } = this.parts
-    if (configuration.after(text) === configuration.active) this.confirmedConfig = text
+    if ((configuration.after(text) ?? configuration.active) === configuration.active)
+      this.confirmedConfig = text
     else configuration.accept(text)
   }
 
@@ -222,7 +228,10 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   private established(epoch: number): void {
-    const { clock, metrics } = this.parts
+    const { clock, configuration, data, metrics } = this.parts
+    const logged = data.loggedConfiguration
+    if (logged !== undefined) configuration.reconcile(logged, this.confirmedConfig ?? '')
+    if (configuration.hasFailed) return
     const syncs = this.name === 'observing' ? metrics.observerSyncs : metrics.followerSyncs
     syncs.add(clock.elapsed() - this.began)
     this.parts.logger.info({ epoch, leader: String(this.leader) }, `${this.name}: up to date`)

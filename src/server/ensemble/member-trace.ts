@@ -37,15 +37,17 @@ export interface LearnerStart {
   readonly startsOver: boolean
   readonly isObserver: boolean
   readonly leader: bigint
-  /** Whether it adopts configurations of its leader. */
+  /** Whether it adopts all configurations of its leader. */
   readonly reconfigEnabled: boolean
+  /** RECONFIGURATION-54: otherwise it adopts those of the reconfigs after this zxid. */
+  readonly adoptsAfter?: bigint
   /** The version of its active configuration. */
   readonly configVersion?: bigint
 }
 
 /** A leader's data when its role begins. */
 type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid' | 'configVersion'> & {
-  /** The version of its seen configuration. A leader without `reconfigEnabled` has neither version. */
+  /** The version of its seen configuration. A leader with a static list has neither version. */
   readonly seenVersion?: bigint
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync?: boolean

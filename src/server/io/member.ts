@@ -14,7 +14,7 @@ import { LimitedLogger } from '../repeat-limit.js'
 import { reportOpenAccess } from '../report-open-access.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { clientSasl } from './client-sasl.js'
-import { ConfigurationFolder, findOwnLine } from './disk/configuration-files.js'
+import { findOwnLine, listsOnDisk } from './disk/configuration-files.js'
 import { startMeasured } from './prometheus/start-measured.js'
 import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
@@ -27,10 +27,7 @@ interface MemberOptions {
   readonly logger: Logger
   /** Its number in the ensemble. */
   readonly sid: bigint
-  /**
-   * The path of `zoo.cfg`. With `reconfigEnabled`, newer configurations of the ensemble are stored beside it, or else in the data
-   * directory.
-   */
+  /** The path of `zoo.cfg`. With `reconfigEnabled`, newer configurations of the ensemble are copied beside it. */
   readonly configFile?: string | undefined
   /** Called for every step of its roles, and for its clients' requests and replies. */
   readonly tracer?: Tracer | undefined
@@ -52,12 +49,9 @@ export async function startMember({
   const { clock } = outside
   const trace = tracer && new MemberTrace(tracer, () => clock.steady(), sid, tracer)
   const isVersioned = config.reconfigEnabled
-  const files = isVersioned
-    ? new ConfigurationFolder({ zooCfg: configFile, dataDir }, sid, ensemble, logger)
-    : undefined
-  const [active, seen] = [files?.active(), files?.seen()]
-  const own = findOwnLine(sid, ensemble, configFile)
-  const configuration = new Configuration(ensemble, { isVersioned, logger, files, active, seen, own })
+  const files = listsOnDisk(sid, ensemble, configFile, whole, logger)
+  const own = findOwnLine(sid, ensemble, configFile, dataDir)
+  const configuration = new Configuration(ensemble, { isVersioned, logger, files, own })
   const hosts = () => hostsOf(configuration)
   const limitedLogger = new LimitedLogger(logger, clock)
   const names = new NameCache(systemNames.resolve, hosts, clock, limitedLogger)
@@ -126,7 +120,7 @@ export function readSid(
     throw new ConfigError(
       `${file} holds ${sid}; expected 0 to ${greatestOwnSid}: ids of sessions begin with it`,
     )
-  if (sid !== undefined && findOwnLine(sid, ensemble, zooCfg) !== undefined) return sid
+  if (sid !== undefined && findOwnLine(sid, ensemble, zooCfg, dataDir) !== undefined) return sid
   if (sid !== undefined && version > 0n)
     throw new ConfigError(
       `${file} holds ${sid}, but ${membersFile} lists only the servers ${known}: a reconfig has removed server ${sid}, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.${sid}=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,

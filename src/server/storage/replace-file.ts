@@ -11,6 +11,32 @@ export async function replaceFile(disk: Disk, folder: string, name: string, text
   await finish()
 }
 
+/** Blocks until it is durable. Throws the disk's error. @param prepare gets the draft's path while the draft is empty */
+export function replaceFileSync(
+  disk: Disk,
+  folder: string,
+  name: string,
+  text: string,
+  prepare?: (draft: string) => void,
+): void {
+  const path = inFolder(folder, name)
+  const draft = disk.create(path + draftSuffix)
+  try {
+    try {
+      prepare?.(path + draftSuffix)
+      draft.append(Buffer.from(text))
+    } finally {
+      draft.close()
+    }
+    disk.fsyncFile(path + draftSuffix)
+    disk.rename(path + draftSuffix, path)
+  } catch (error) {
+    removeDraft(disk, folder, name)
+    throw error
+  }
+  disk.fsyncFolder(folder)
+}
+
 /** Writes the draft of a file, durably. @returns replaces the file by it */
 export async function prepareFile(
   disk: Disk,

@@ -94,7 +94,8 @@ function missing(disk: Disk, path: string, otherwise = ''): StorageError {
 }
 
 /** What a folder can have before its server has started for the first time. */
-const ownNames = /^(myid|initialize|version-2|lost\+found|zookeeper_server\.pid|zoo\.cfg.*|\..*)$/
+const ownNames =
+  /^(myid|initialize|version-2|lost\+found|zookeeper_server\.pid|zoo\.cfg.*|ensemble\..*|\..*)$/
 
 /**
  * The folders to restore into. Throws a {@link StorageError}.

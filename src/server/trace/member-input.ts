@@ -107,6 +107,8 @@ export interface LearnerBegins extends RoleBegins {
   /** Earlier traces have none. */
   readonly leader?: number
   readonly reconfigEnabled?: boolean
+  /** RECONFIGURATION-54: without `reconfigEnabled`, it adopts the reconfigs after this zxid. Absent if it adopts none. */
+  readonly adoptsAfter?: bigint
   readonly isObserver: boolean
   readonly startsOver: boolean
 }

@@ -18,14 +18,14 @@ export function copyFilesRegularly(ensemble: EnsembleParts): void {
 
 function copyFiles({ members, network }: EnsembleParts): void {
   for (const member of members) {
-    // `kept` has the configurations on disk: `active`, and the last proposed one (`seen`). A server with a `core` is serving.
+    // `kept` has the configurations on disk: `active`, and the last proposed one. A server with a `core` is serving.
     const { kept, server } = member
     if (server?.isStarted !== true || server.core !== undefined) continue
     const active = newestActive(members)
     const isLost = versionOf(active) > versionOf(kept.active) && !knowsAnyVoter(member, network)
     if (!isLost) continue
     member.crash('kill')
-    kept.active = active
+    member.zooCfg.active = active
     member.start()
   }
 }
@@ -42,7 +42,7 @@ function newestActive(members: readonly SimulatedMember[]): EnsembleConfig {
 
 /** Whether another voter listens where a server's files say. */
 function knowsAnyVoter({ sid, kept }: SimulatedMember, network: SimulatedEnsemble['network']): boolean {
-  return [kept.active, kept.seen].some((list) =>
+  return [kept.active, kept.pending].some((list) =>
     [...(list?.members ?? [])].some(
       ([of, { role, election }]) =>
         of !== sid && role === 'participant' && election.some((address) => network.isOpen(address)),

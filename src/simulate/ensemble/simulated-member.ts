@@ -5,7 +5,7 @@ import type { Random } from '../../base/random/random.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig, type ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { Configuration, type ConfigurationFiles } from '../../server/ensemble/configuration.js'
+import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
@@ -19,8 +19,7 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { SimulatedDisk } from '../simulated-disk.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
-import { readConfigText } from '../../server/config/dynamic-config.js'
-import type { Member } from '../../server/config/members.js'
+import { StoredLists } from '../../server/ensemble/stored-lists.js'
 import { ClientPort } from './client-port.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
 import type { SimulatedNetwork } from './network.js'
@@ -92,7 +91,10 @@ export class SimulatedMember {
   stoppedAt = -Infinity
   clientPort!: ClientPort
   disk = new SimulatedDisk()
-  readonly kept: KeptConfiguration
+  /** The lists of its last process. */
+  kept: StoredLists
+  /** The list of its `zoo.cfg`, and the pending one beside it. */
+  readonly zooCfg: { active: EnsembleConfig; pending?: EnsembleConfig | undefined }
   /** The factor by which syncs are slower than usual. */
   diskFactor = 1
   isDiskFull = false
@@ -112,7 +114,8 @@ export class SimulatedMember {
 
   constructor(readonly options: SimulatedMemberOptions) {
     this.clock = new MachineClock(options.network.queue, this.clockError)
-    this.kept = new KeptConfiguration(options.ensemble)
+    this.zooCfg = { active: options.ensemble }
+    this.kept = this.createLists()
     this.syncTime = options.random.pick([3, 3, 15, maxSyncTime])
   }
 
@@ -138,8 +141,7 @@ export class SimulatedMember {
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
     const own = this.options.ensemble.members.get(sid)!
-    this.kept.putBack(sid, own)
-    const { active: ensemble, seen } = this.kept
+    this.kept = this.createLists()
     network.join(host)
     this.hasFailedToWrite = false
     const { disk } = this
@@ -149,12 +151,11 @@ export class SimulatedMember {
     const trace = this.traceOf(clock)
     const whole = { ...defaultConfig(), dataDir: '/data', clientPort: 2181, ...config }
     const isVersioned = whole.reconfigEnabled
-    const configuration = new Configuration(ensemble, {
+    const configuration = new Configuration(this.zooCfg.active, {
       isVersioned,
       logger,
       files: this.kept,
-      seen,
-      own: seen?.members.get(sid) ?? own,
+      own,
     })
     this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
     const server: EnsembleServer = new EnsembleServer(
@@ -181,7 +182,7 @@ export class SimulatedMember {
               decided,
               deserted,
             )
-          trace.ensemble(ensemble)
+          trace.ensemble(configuration.active)
           return steered
         },
       },
@@ -272,6 +273,27 @@ export class SimulatedMember {
     this.options.lostDisk?.()
   }
 
+  private createLists(): StoredLists {
+    const { zooCfg, disk } = this
+    const { sid, ensemble, config, logger = silent } = this.options
+    return new StoredLists({
+      disk,
+      sid,
+      logger,
+      dataDir: config.dataDir ?? '/data',
+      listed: zooCfg.active,
+      listedIn: 'zoo.cfg',
+      own: ensemble.members.get(sid)!,
+      reconfigEnabled: config.reconfigEnabled === true,
+      copies: {
+        pendingFile: 'zoo.cfg.dynamic.next',
+        readPending: () => zooCfg.pending,
+        writePending: (list) => void (zooCfg.pending = list),
+        writeActive: (list) => void (zooCfg.active = list),
+      },
+    })
+  }
+
   private openNetwork(clock: MachineClock): { readonly network: PeerNetwork; readonly names?: NameCache } {
     const { network, host, steering, ensemble, logger = silent } = this.options
     const own = steering?.network(network.of(host)) ?? network.of(host)
@@ -356,42 +378,4 @@ const durable = new DurableData()
 export function isLeftOut({ server, disk }: SimulatedMember, leader: SimulatedMember): boolean {
   const isWaiting = server?.isStarted === true && server.core === undefined
   return isWaiting && durable.epoch(disk, 'acceptedEpoch') > durable.epoch(leader.disk, 'currentEpoch')
-}
-
-/** The ensemble's configurations that a simulated machine has stored (BROADCAST-100). They survive crashes. */
-class KeptConfiguration implements ConfigurationFiles {
-  seen: EnsembleConfig | undefined
-  isInLog = false
-
-  /** @param active the list of its first `zoo.cfg` */
-  constructor(public active: EnsembleConfig) {}
-
-  /** A removed server doesn't start. The administrator lists it as an observer in its file, which keeps its version. */
-  putBack(sid: bigint, own: Member): void {
-    // RECONFIGURATION-36: a server that is being added starts without help.
-    const isAdded = this.seen?.members.has(sid) === true && this.seen.version! > (this.active.version ?? 0n)
-    if (this.active.members.has(sid) || isAdded) return
-    const members = [...this.active.members, [sid, { ...own, role: 'observer' }] as const].sort(([a], [b]) =>
-      a < b ? -1 : 1,
-    )
-    this.active = { ...this.active, members: new Map(members) }
-  }
-
-  keepSeen(text: string): void {
-    this.seen = readConfigText(text, 'the proposed configuration')
-    this.isInLog = false
-  }
-
-  keepActive(ensemble: EnsembleConfig): void {
-    this.active = ensemble
-  }
-
-  dropSeen(): void {
-    this.seen = undefined
-    this.isInLog = false
-  }
-
-  leaveToLog(): void {
-    this.isInLog = true
-  }
 }

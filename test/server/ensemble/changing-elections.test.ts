@@ -7,10 +7,9 @@ import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-netw
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
-import { Configuration, type ConfigurationFiles } from '../../../src/server/ensemble/configuration.js'
+import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { MemberTrace } from '../../../src/server/ensemble/member-trace.js'
-import { StorageError } from '../../../src/server/storage/errors.js'
 import { logMessagesTo } from '../../support/loggers.js'
 import { isReached } from '../../support/sockets.js'
 import { until } from '../../support/until.js'
@@ -30,12 +29,12 @@ async function start(
   sid: number,
   list: List,
   version = 1,
-  { files, clock = new SystemClock() }: { files?: ConfigurationFiles; clock?: Clock } = {},
+  { clock = new SystemClock() }: { clock?: Clock } = {},
 ) {
   const ensemble = readConfigText(text(list, version), 'test')
   const errors: string[] = []
   const logger = logMessagesTo(errors, 'error')
-  const configuration = new Configuration(ensemble, { isVersioned: true, logger, files })
+  const configuration = new Configuration(ensemble, { isVersioned: true, logger })
   const validator = new MemberValidator()
   const trace = new MemberTrace(
     (event) => t.is(validator.accept({ seq: 0, server: '', ...event }), undefined),
@@ -111,19 +110,4 @@ test('ELECTION-36: a leading server answers with the changed configuration, and 
   two.look()
   await until('server 2 adopts the configuration', () => two.configuration.version === 2n)
   t.false(await isReached(first))
-})
-
-test('RECONFIGURATION-46: a looking server that can’t store a newer configuration adopts it, and logs the failure', async (t) => {
-  const [first, second, absent] = (await freePorts(3)) as [number, number, number]
-  const full = () => {
-    throw new StorageError('zoo.cfg', 'no space', 'Make room')
-  }
-  const files = { keepSeen: full, keepActive: full, dropSeen: full, isInLog: false, leaveToLog() {} }
-  const one = await start(t, 1, { 1: first, 3: absent }, 1, { files })
-  one.look()
-  const two = await start(t, 2, { 1: first, 2: second }, 2)
-  two.look()
-  await until('it is logged', () => one.errors.length === 1)
-  t.deepEqual(one.errors, ['zoo.cfg: no space. Make room; until then only its log has the configuration'])
-  t.is(one.configuration.version, 2n)
 })

@@ -2,7 +2,6 @@
 // runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import { StorageError } from '../../../src/server/storage/errors.js'
 import { ChangingMembers, line, threeMembers } from '../../support/changing-members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { create } from '../../support/requests.js'
@@ -136,7 +135,7 @@ test('RECONFIGURATION-42: the next leader completes a change whose leader crashe
   await members.until('4 follows', () => members.server(4).mode === 'following')
   client.request(reconfigOf({ joiningServers: line(4) })).catch(() => {})
   const { kept } = members.member(1)
-  await members.until('1 has it on disk', () => kept.seen?.version === 0x1_0000_0002n)
+  await members.until('1 has it on disk', () => kept.pending?.version === 0x1_0000_0002n)
   t.is(members.shown(3), '1 2 3 @100000000')
   members.crash(3)
   const isLed = () => members.modes.includes('leading') && !members.modes.includes('with')
@@ -154,7 +153,7 @@ test('RECONFIGURATION-35, RECONFIGURATION-85: a leader without a quorum of the p
   await members.until('both follow', () => members.modes.endsWith('4 following, 5 following'))
   client.request(reconfigOf({ newMembers: [3, 4, 5].map((sid) => line(sid)).join() })).catch(() => {})
   const { kept } = members.member(4)
-  await members.until('4 has it on disk', () => kept.seen !== undefined)
+  await members.until('4 has it on disk', () => kept.pending !== undefined)
   for (const sid of [4, 5]) members.crash(sid)
   await members.until('3 stops leading', () => members.server(3).core === undefined)
   await members.pass(10_000)
@@ -188,59 +187,4 @@ test('the client port of a running server moves, and its clients stay', async (t
   const other = await members.client(1, {}, 2182)
   for (const each of [client, other]) t.is((await members.ask(each, { op: 'ping' })).err, 0)
   await t.throwsAsync(members.client(1))
-})
-
-/** Server 4 is ready to join three others. One of them can't store a configuration. */
-async function withFullDisk(full: number): Promise<ChangingMembers> {
-  const members = await threeMembers()
-  members.start(
-    [4],
-    [1, 2, 3, 4].map((each) => line(each)),
-  )
-  await members.until('4 follows', () => members.server(4).mode === 'following')
-  const refuse = () => {
-    throw new StorageError('ensemble.next', 'no space', 'Make room')
-  }
-  Object.assign(members.member(full).kept, { keepSeen: refuse, keepActive: refuse })
-  return members
-}
-
-test('RECONFIGURATION-22: a follower that can’t write the configuration still serves, and a restart finds it in the log', async (t) => {
-  const members = await withFullDisk(2)
-  const client = await members.client(2)
-  t.is((await members.reconfigure(client, { joiningServers: line(4) })).err, ErrorCode.Ok)
-  t.is((await members.ask(client, create('/a'))).err, ErrorCode.Ok)
-  t.is(members.shown(2), '1 2 3 4 @100000002')
-  t.is(members.modes, '1 following, 2 following, 3 leading, 4 following')
-  for (const sid of [1, 2, 3, 4]) members.crash(sid)
-  const { kept } = members.member(2)
-  t.deepEqual([kept.active.members.size, kept.seen], [3, undefined])
-  for (const method of ['keepSeen', 'keepActive']) Reflect.deleteProperty(kept, method)
-  members.member(2).start()
-  await members.until('2 has read its disk', () => members.server(2).isStarted)
-  t.is(kept.seen?.members.size, 4)
-  t.deepEqual(members.failures, [])
-})
-
-test('RECONFIGURATION-22: a leader whose disk fills before the commit still leads, and a restart finds the change pending', async (t) => {
-  const members = await withFullDisk(3)
-  const { kept } = members.member(3)
-  Reflect.deleteProperty(kept, 'keepSeen')
-  const client = await members.client(1)
-  t.is((await members.reconfigure(client, { joiningServers: line(4) })).err, ErrorCode.Ok)
-  t.is((await members.ask(client, create('/a'))).err, ErrorCode.Ok)
-  t.is(members.modes, '1 following, 2 following, 3 leading, 4 following')
-  t.deepEqual([kept.active.members.size, kept.seen?.members.size], [3, 4])
-  t.deepEqual(members.failures, [])
-})
-
-test('RECONFIGURATION-11: a leader that can’t write the new configuration refuses it, and still leads', async (t) => {
-  const members = await withFullDisk(3)
-  const client = await members.client(1)
-  const { err } = await members.reconfigure(client, { joiningServers: line(4) })
-  t.is(err, ErrorCode.SystemError)
-  t.is((await members.ask(client, create('/a'))).err, ErrorCode.Ok)
-  t.is(members.modes, '1 following, 2 following, 3 leading, 4 following')
-  t.is(members.shown(3), '1 2 3 @100000000')
-  t.deepEqual(members.failures, [])
 })

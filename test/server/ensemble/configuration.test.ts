@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import type { Configuration as Members, Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, activeOf, see, seeFirst, seenBy } from '../../../spec/broadcast/members.js'
 import { silent } from '../../../src/base/platform/logger.js'
-import { ConfigurationFolder } from '../../../src/server/io/disk/configuration-files.js'
+import { listsOnDisk } from '../../../src/server/io/disk/configuration-files.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { configText } from '../../../src/server/config/ensemble-config.js'
@@ -98,28 +98,30 @@ test('BROADCAST-105, ELECTION-77: without reconfigEnabled later versions with th
   const said: string[] = []
   const logger = logMessagesTo(said, 'warn')
   const configuration = new Configuration(read(three), { isVersioned: false, logger })
-  t.false(configuration.received(2n, text(three, 0x100), true))
-  configuration.propose(text(three, 0x200))
-  t.is(configuration.latestWithSameVoters, 0x200n)
+  t.false(configuration.received(2n, text(three, 0x1_0000_0000), true))
+  configuration.propose(text(three, 0x2_0000_0000))
+  t.is(configuration.latestWithSameVoters, 0x2_0000_0000n)
   t.is(configuration.version, 0n)
   t.deepEqual(said, [])
-  for (let times = 2; times > 0; times--) configuration.received(2n, text(four, 0x300), true)
-  t.is(configuration.latestWithSameVoters, 0x200n)
+  for (let times = 2; times > 0; times--) configuration.received(2n, text(four, 0x3_0000_0000), true)
+  t.is(configuration.latestWithSameVoters, 0x2_0000_0000n)
   t.is(said.length, 1)
-  t.regex(said[0]!, /^server 2 has configuration 300 .*server\.4=a4:1:2:participant version=300$/)
+  t.regex(said[0]!, /^server 2 has configuration 300000000 .*server\.4=a4:1:2:participant$/)
   configuration.received(3n, 'server.1=nonsense\nversion=9', true)
   t.regex(said[1]!, /^the configuration of server 3:1: server\.1 is "nonsense"; expected .*; ignored$/)
 })
 
 test('BROADCAST-100: configurations are kept as Apache keeps them, and found by the next start', (t) => {
-  const folder = temporaryFolder(t)
+  const [folder, dataDir] = [temporaryFolder(t), temporaryFolder(t)]
   const file = join(folder, 'zoo.cfg')
   const lines = ['# ours', 'dataDir=/d', 'initLimit=5', three[0]!, 'syncLimit=5', three[1]!, three[2]!]
   writeFileSync(file, `${lines.join('\n')}\n`)
   const start = () => {
     const { ensemble } = readConfig(readFileSync(file, 'utf8'), file, (other) => readFileSync(other, 'utf8'))
-    const files = new ConfigurationFolder({ zooCfg: file, dataDir: folder }, 1n, ensemble!, silent)
-    return new Configuration(ensemble!, { isVersioned: true, logger: silent, files, seen: files.seen() })
+    const files = listsOnDisk(1n, ensemble!, file, { dataDir, reconfigEnabled: true }, silent)
+    const configuration = new Configuration(ensemble!, { isVersioned: true, logger: silent, files })
+    configuration.open({ logged: undefined, acceptedEpoch: 1 })
+    return configuration
   }
   start().propose(text(three, 0x1_0000_0000))
   const again = start()

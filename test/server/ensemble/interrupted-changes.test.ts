@@ -27,10 +27,10 @@ for (const forceSnapshotSync of [false, true])
     const first = members.member(3).kept.active.version
     members.network.cut(hostOf(1), hostOf(3))
     const second = client.request(reconfigOf({ joiningServers: line(2) }))
-    await members.until('the second is pending', () => members.member(3).kept.seen !== undefined)
+    await members.until('the second is pending', () => members.member(3).kept.pending !== undefined)
     members.network.heal(hostOf(3), hostOf(2))
     const { kept } = members.member(2)
-    await members.until('2 stores it', () => kept.seen !== undefined)
+    await members.until('2 stores it', () => kept.pending !== undefined)
     t.is(kept.active.version, first)
     members.network.healAll()
     t.is((await members.finish(second)).err, ErrorCode.Ok)
@@ -51,7 +51,7 @@ for (const [rule, restarted] of [
     client.request(reconfigOf({ joiningServers: line(4) })).catch(() => {})
     await members.pass(200)
     t.deepEqual(
-      [1, 2, 4].map((sid) => members.member(sid).kept.seen?.members.size),
+      [1, 2, 4].map((sid) => members.member(sid).kept.pending?.members.size),
       [4, 4, undefined],
     )
     // Restarted voters begin with the first round, which the observer has left.
@@ -75,8 +75,8 @@ test('RECONFIGURATION-41: a learner keeps its pending list until the snapshot ha
   members.network.healAll()
   const { kept } = members.member(3)
   await members.until('NEWLEADER', () => members.server(3).state.endsWith('savingSnapshot'))
-  t.is(kept.seen?.members.size, 2)
+  t.is(kept.pending?.members.size, 2)
   await serve(members, 3)
-  t.is(kept.seen, undefined)
+  t.is(kept.pending, undefined)
   t.deepEqual(members.failures, [])
 })

@@ -117,10 +117,6 @@ export function readEnvironment(
   try {
     const text = lines.map((line) => `${line.text}\n`).join('')
     const read = readConfig(text, 'the environment', readOther, options)
-    if (read.ensemble !== undefined && read.config.reconfigEnabled && !environment['ZOO_CONF_DIR'])
-      throw new ConfigError(
-        'reconfigEnabled=true: newer lists of the servers are stored beside zoo.cfg, and there is none; expected one in ZOO_CONF_DIR',
-      )
     if (forbidsAnonymous(environment) && demandedSchemes(read.config) === undefined)
       throw new ConfigError(
         'ALLOW_ANONYMOUS_LOGIN forbids clients that don’t authenticate, and no key demands it; expected enforce.auth.enabled=true and enforce.auth.schemes in ZOO_CFG_EXTRA, or no such variable',

@@ -1,9 +1,9 @@
 /** The files of an ensemble's configuration, beside a `zoo.cfg` in a folder of the test. */
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
-import { type Logger, silent } from '../../../../src/base/platform/logger.js'
-import { ConfigurationFolder } from '../../../../src/server/io/disk/configuration-files.js'
+import test from 'ava'
+import { silent } from '../../../../src/base/platform/logger.js'
+import { listsOnDisk } from '../../../../src/server/io/disk/configuration-files.js'
 import { readSid } from '../../../../src/server/io/member.js'
 import {
   dynamicFileOf,
@@ -13,7 +13,7 @@ import {
 import { parseProperties } from '../../../../src/server/config/properties.js'
 import { parseMember } from '../../../../src/server/config/members.js'
 import { readConfig } from '../../../../src/server/config/read-config.js'
-import { StorageError } from '../../../../src/server/storage/errors.js'
+import { logMessagesTo } from '../../../support/loggers.js'
 import { temporaryFolder } from '../../../support/folders.js'
 import { withSlashes } from '../../../support/with-slashes.js'
 import { skipUnless } from '../../../support/skips.js'
@@ -55,97 +55,41 @@ test('a client address moves with the line of the server, unless only zoo.cfg re
   t.is(left('a:1:2;2182'), 'clientPortAddress=10.0.0.1\n')
 })
 
-/** Server 1's files: its `zoo.cfg` in a folder that can't be written, and its data. */
-class UnwritableFiles {
-  readonly dataDir: string
-  readonly file: string
-  readonly warnings: string[] = []
-  readonly errors: string[] = []
+const list = (version: number, ...sids: number[]) => readConfigText(configuration(version, ...sids), 'test')
 
-  constructor(t: ExecutionContext) {
-    this.dataDir = temporaryFolder(t)
-    this.file = join(temporaryFolder(t), 'zoo.cfg')
-    writeFileSync(this.file, 'dataDir=/d\n')
-    this.close(`${this.file}.dynamic`, 'next', '2', '3')
-  }
-
-  /** Folders where the files would be: not even root can write them. */
-  close(path: string, ...names: readonly string[]): void {
-    for (const name of names) mkdirSync(`${path}.${name}.tmp`)
-  }
-
-  start(listed = readConfigText(configuration(0, 1, 2), 'test'), zooCfg: string | undefined = this.file) {
-    const logger: Logger = {
-      ...silent,
-      warn: (_, line) => void this.warnings.push(line),
-      error: (_, line) => void this.errors.push(line),
-    }
-    return new ConfigurationFolder({ zooCfg, dataDir: this.dataDir }, 1n, listed, logger)
-  }
+function open(sid: bigint, zooCfg: string | undefined, dataDir: string, logger = silent) {
+  const files = listsOnDisk(sid, list(0, 1, 2), zooCfg, { dataDir, reconfigEnabled: true }, logger)
+  files.open({ logged: undefined, acceptedEpoch: 1 })
+  return files
 }
 
-test('RECONFIGURATION-22: where zoo.cfg can’t be changed, the next start finds the configuration in the data', (t) => {
-  const server = new UnwritableFiles(t)
-  const files = server.start()
-  files.keepSeen(configuration(2, 1, 2, 3))
-  t.is(server.start().seen()?.version, 2n)
-  files.keepActive(readConfigText(configuration(2, 1, 2, 3), 'test'))
-  files.dropSeen()
-  t.is(server.warnings.length, 1)
+test('BROADCAST-100: a zoo.cfg that can’t be changed costs one warning, whose advice brings it up to date', (t) => {
+  const [dataDir, file] = [temporaryFolder(t), join(temporaryFolder(t), 'zoo.cfg')]
+  writeFileSync(file, 'dataDir=/d\n')
+  // Not even root can write a file in the place of a folder.
+  const blocks = ['next', '2'].map((name) => `${file}.dynamic.${name}.tmp`)
+  for (const block of blocks) mkdirSync(block)
+  const warnings: string[] = []
+  const files = open(1n, file, dataDir, logMessagesTo(warnings, 'warn'))
+  files.keepPending(list(2, 1, 2, 3))
+  t.is(open(1n, file, dataDir).pending?.version, 2n)
+  files.keepActive(list(2, 1, 2, 3))
+  t.is(warnings.length, 1)
   t.regex(
-    withSlashes(server.warnings[0]!),
-    /zoo\.cfg can't be changed \((EISDIR|EPERM).*\), so the ensemble's servers are kept in .*\/ensemble\.active, .*; let this server write to /,
+    warnings[0]!,
+    /zoo\.cfg can't be changed \((EISDIR|EPERM).* let this server write to .*, and restart/,
   )
-  t.is(readFileSync(server.file, 'utf8'), 'dataDir=/d\n')
-  const next = server.start()
-  t.deepEqual([...next.active().members.keys()], [1n, 2n, 3n])
-  t.is(next.seen(), undefined)
-  t.regex(
-    server.warnings.at(-1)!,
-    /^the ensemble's servers are those of .*; to start with the latter, remove .*ensemble\.active$/,
-  )
-  next.keepActive(readConfigText(configuration(4, 1, 3), 'test'))
-  t.deepEqual(readdirSync(server.dataDir), [], 'zoo.cfg has it again')
-  t.deepEqual(server.errors, [])
+  t.deepEqual(open(1n, file, dataDir).active, list(2, 1, 2, 3))
+  t.is(readFileSync(file, 'utf8'), 'dataDir=/d\n')
+  for (const block of blocks) rmSync(block, { recursive: true })
+  open(1n, file, dataDir)
+  t.regex(readFileSync(file, 'utf8'), /^dynamicConfigFile=.*dynamic\.2$/m)
 })
 
-test('a server without zoo.cfg keeps the configuration in its data, and a copy elsewhere ignores it', (t) => {
-  const server = new UnwritableFiles(t)
-  const listed = readConfigText(configuration(0, 1, 2), 'test')
-  new ConfigurationFolder({ zooCfg: undefined, dataDir: server.dataDir }, 1n, listed, silent).keepActive(
-    readConfigText(configuration(2, 1, 3), 'test'),
-  )
-  t.is(server.start().active().version, 2n)
-  const elsewhere = readConfigText('server.1=b1:1:2\nserver.2=b2:1:2\nversion=0', 'test')
-  t.is(server.start(elsewhere).active(), elsewhere)
-  t.regex(
-    server.warnings.at(-1)!,
-    /ensemble\.active is ignored: it begins with "# of server\.1=a1:1:2:participant", not "# of server\.1=b1:/,
-  )
-})
-
-test('RECONFIGURATION-22: a configuration with other voters that can’t be written anywhere is an error, and any other is reported', (t) => {
-  const server = new UnwritableFiles(t)
-  server.close(join(server.dataDir, 'ensemble'), 'next', 'active')
-  const files = server.start()
-  const problem =
-    /ensemble\.\w+: the ensemble's configuration can't be written \((EISDIR|EPERM).*\)\. Let this server write to /
-  t.regex(
-    t.throws(() => files.keepSeen(configuration(2, 1, 2, 3)), { instanceOf: StorageError }).message,
-    problem,
-  )
-  const active = readConfigText(configuration(2, 1, 2, 3), 'test')
-  t.regex(t.throws(() => files.keepActive(active), { instanceOf: StorageError }).message, problem)
-  t.deepEqual(server.errors, [])
-  t.false(server.start().isInLog)
-  files.leaveToLog()
-  t.true(server.start().isInLog)
-  files.dropSeen()
-  t.false(server.start().isInLog)
-  files.keepSeen(configuration(3, 1, 2))
-  files.keepActive(readConfigText(configuration(3, 1, 2), 'test'))
-  t.is(server.errors.length, 2)
-  t.regex(server.errors[0]!, /after a restart this server has the one from before$/)
+test('BROADCAST-100: a server without zoo.cfg keeps its configuration', (t) => {
+  const dataDir = temporaryFolder(t)
+  open(1n, undefined, dataDir).keepActive(list(2, 1, 3))
+  t.deepEqual(open(1n, undefined, dataDir).active, list(2, 1, 3))
 })
 
 skipUnless(
@@ -156,9 +100,7 @@ skipUnless(
   const path = temporaryFolder(t)
   const file = join(path, 'zoo.cfg')
   writeFileSync(file, 'ssl.keyStore.password=secret\n', { mode: 0o600 })
-  const listed = readConfigText(configuration(0, 1, 2), 'test')
-  const files = new ConfigurationFolder({ zooCfg: file, dataDir: path }, 1n, listed, silent)
-  files.keepActive(readConfigText(configuration(2, 1, 2), 'test'))
+  open(1n, file, path).keepActive(list(2, 1, 2))
   t.regex(readFileSync(file, 'utf8'), /^ssl\.keyStore\.password=secret\ndynamicConfigFile=/)
   for (const name of ['zoo.cfg', 'zoo.cfg.bak']) t.is(statSync(join(path, name)).mode & 0o777, 0o600)
 })
@@ -174,27 +116,26 @@ test('a server that the configuration doesn’t list any more is told how to ret
     return readSid(path, ensemble!, membersFile, file)
   }
   t.is(sid(), 2n)
-  const files = new ConfigurationFolder({ zooCfg: file, dataDir: path }, 2n, read().ensemble!, silent)
+  const files = open(2n, file, path)
   files.keepActive(readConfigText(configuration(1, 1, 3), 'test'))
   t.is(sid(), 2n, 'RECONFIGURATION-36: it is not added yet')
   files.keepActive(readConfigText(configuration(2, 1, 2), 'test'))
-  files.keepSeen(configuration(0x2a, 1, 3))
-  t.deepEqual(files.seen()?.version, 0x2an)
-  files.keepActive(files.seen()!)
-  files.dropSeen()
+  files.keepActive(list(0x2a, 1, 3))
   t.deepEqual(readdirSync(path).sort(), [
+    'ensemble.active',
     'myid',
     'zoo.cfg',
     'zoo.cfg.bak',
-    ...['1', '2', '2a'].map((version) => `zoo.cfg.dynamic.${version}`),
+    ...['2', '2a'].map((version) => `zoo.cfg.dynamic.${version}`),
   ])
   t.is(
     t.throws(sid).message,
     `${join(path, 'myid')} holds 2, but ${file}.dynamic.2a lists only the servers 1, 3: a reconfig has removed server 2, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.2=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,
   )
-  files.keepSeen(configuration(2, 1, 2))
+  writeFileSync(`${file}.dynamic.next`, configuration(2, 1, 2))
   t.throws(sid, undefined, 'an outdated proposal is not pending')
-  files.keepSeen(configuration(0x2b, 1, 2))
+  files.keepPending(list(0x2b, 1, 2))
+  rmSync(`${file}.dynamic.next`)
   t.is(sid(), 2n, 'RECONFIGURATION-36: it is being added again')
 })
 
