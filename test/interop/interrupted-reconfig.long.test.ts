@@ -1,6 +1,6 @@
 /** What operators meet when a `reconfig` is interrupted, or a server has missed one. */
 // runner: alone
-import { existsSync, rmSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ask } from '../../src/base/io/four-letter-words.js'
@@ -41,7 +41,10 @@ test.serial('RECONFIGURATION-36: status and the log name a missing joiner, which
   const ensemble = await beforeGrowth(t)
   await interrupt(ensemble, [2])
   await until('the warning', () => ensemble.outputOf(1).includes('no leader for'))
-  t.regex(ensemble.outputOf(1), /the pending list 1, 2 in \S+zoo\.cfg\.dynamic\.next; no message from 2/)
+  t.regex(
+    ensemble.outputOf(1),
+    /the pending list 1, 2 in \S+ensemble\.next and \S+zoo\.cfg\.dynamic\.next; no message from 2/,
+  )
   const status = (...flags: string[]) => runCli(['status', String(ensemble.clientPort(1)), ...flags]).stdout
   t.is(status(), 'no quorum\n')
   t.is(
@@ -59,7 +62,7 @@ test.serial(
     const ensemble = await beforeGrowth(t, 'zoospec')
     await interrupt(ensemble, [2])
     await ensemble.kill(1)
-    rmSync(pendingFile(ensemble, 1))
+    writeFileSync(join(ensemble.folder, '1/data/ensemble.override'), '')
     ensemble.start(1, [1])
     await ensemble.untilServing(1)
     ensemble.start(3, [1, 3])

@@ -41,29 +41,31 @@ export class ChangingMembers extends SimulatedMachines {
     list: readonly string[] | EnsembleConfig = sids.map((sid) => line(sid)),
   ): void {
     const ensemble = 'members' in list ? list : readConfigText(list.join('\n'), 'the list')
-    for (const sid of sids) {
-      this.install(sid, {
-        random: new Random(this.seed, 100 + sid),
-        ensemble,
-        config: {
-          tickTime: 500,
-          initLimit: 6,
-          syncLimit: 4,
-          preAllocSizeInKb: 64,
-          reconfigEnabled: true,
-          skipAcl: true,
-          ...this.config,
-        },
-        ...(this.logger === undefined ? {} : { logger: this.logger(sid) }),
-        appended: (...of) => this.validate(() => this.commits.appended(...of)),
-        committed: (...of) => this.validate(() => this.commits.committed(...of)),
-        established: (of, epoch, isLeader, data) =>
-          this.validate(() =>
-            isLeader ? this.commits.leads(of, epoch, data) : this.commits.serves(of, data),
-          ),
-        stepped: (event) => this.validate(() => this.check(event)),
-      }).start()
-    }
+    for (const sid of sids) this.create(sid, ensemble).start()
+  }
+
+  /** Sets up a server with an empty disk, and doesn't start it. */
+  create(sid: number, ensemble: EnsembleConfig, config: Partial<ServerConfig> = {}) {
+    return this.install(sid, {
+      random: new Random(this.seed, 100 + sid),
+      ensemble,
+      config: {
+        tickTime: 500,
+        initLimit: 6,
+        syncLimit: 4,
+        preAllocSizeInKb: 64,
+        reconfigEnabled: true,
+        skipAcl: true,
+        ...this.config,
+        ...config,
+      },
+      ...(this.logger === undefined ? {} : { logger: this.logger(sid) }),
+      appended: (...of) => this.validate(() => this.commits.appended(...of)),
+      committed: (...of) => this.validate(() => this.commits.committed(...of)),
+      established: (of, epoch, isLeader, data) =>
+        this.validate(() => (isLeader ? this.commits.leads(of, epoch, data) : this.commits.serves(of, data))),
+      stepped: (event) => this.validate(() => this.check(event)),
+    })
   }
 
   private check(event: TraceEvent): void {

@@ -9,7 +9,8 @@ import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { clientSasl } from '../../server/io/client-sasl.js'
-import { findOwnLine } from '../../server/io/disk/configuration-files.js'
+import { silent } from '../../base/platform/logger.js'
+import { findOwnLine, listsOnDisk } from '../../server/io/disk/configuration-files.js'
 import { readSid } from '../../server/io/member.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
@@ -68,7 +69,7 @@ async function checkSettings(file: string, environment: Environment): Promise<Co
   }
 }
 
-/** Copies the client ports of the member's `server.N` line into `config`. @returns warnings, also for an unusable `myid` */
+/** Copies the client ports of the member's `server.N` line into `config`. @returns warnings, also for an unusable `myid` or stored list */
 function takeOwnLine(
   config: ServerConfig,
   { membersFile, places }: Pick<ReadConfig, 'membersFile' | 'places'>,
@@ -78,6 +79,7 @@ function takeOwnLine(
   let sid: bigint
   try {
     sid = readSid(resolve(config.dataDir), ensemble, membersFile, file)
+    listsOnDisk(sid, ensemble, file, config, silent).decide()
   } catch (error) {
     if (error instanceof ConfigError) return [error.message]
     throw error

@@ -46,18 +46,23 @@ The server listens on every address of a host name. \`0.0.0.0\` and \`::\` mean 
 
 To give a server another address, restart it with its new line first, then the others. To add, replace or remove servers, follow [Changing members](changing-members.md): some orders of restarts lose writes.
 
-With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the ensemble runs. The server stores the configuration beside \`zoo.cfg\`, as Apache does:
+With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the ensemble runs. A server stores them in \`dataDir\`, and stops if it can't:
 
-| file | content |
+| file in \`dataDir\` | content |
+| --- | --- |
+| \`ensemble.active\` | the active configuration, below comments that record the server's earlier lists |
+| \`ensemble.next\` | a configuration that is proposed and not active yet |
+| \`ensemble.override\` | an empty file that you create, to [replace the stored lists](changing-members.md#which-list-counts) by that of \`zoo.cfg\` |
+
+Apache ZooKeeper doesn't read those. So a server with \`reconfigEnabled\` also writes Apache's files, and only warns if it can't:
+
+| file beside \`zoo.cfg\` | content |
 | --- | --- |
 | \`zoo.cfg.dynamic.VERSION\` | the active configuration; \`dynamicConfigFile\` in \`zoo.cfg\` names it |
-| \`zoo.cfg.dynamic.next\` | a configuration that is proposed and not active yet |
-| \`zoo.cfg.joining\` | the first list of a server that isn't added yet, so that it can restart. Apache has no such file |
-| \`zoo.cfg.bak\` | the \`zoo.cfg\` from before the first change |
+| \`zoo.cfg.dynamic.next\` | the proposed configuration |
+| \`zoo.cfg.bak\` | the last \`zoo.cfg\` that had the lines \`server.N\` itself |
 
-The server moves lines for members out of \`zoo.cfg\`, and \`clientPort\` and \`clientPortAddress\` too if its own line has them. Other lines stay.
-
-If it can't change \`zoo.cfg\`, or has none, it stores the configuration in \`dataDir\`, as \`ensemble.active\` and \`ensemble.next\`. The log names the reason. A start uses \`ensemble.active\` if it is later than the list in \`zoo.cfg\`; to start with the latter, remove all files \`ensemble.*\`. An empty \`ensemble.logged\` means that the disk was full, and that the transaction log has the configuration. Apache ZooKeeper doesn't read them: copy the lines to \`zoo.cfg\` before one of its servers takes over.
+Once the configuration lists it, the server moves lines for members out of \`zoo.cfg\`, and \`clientPort\` and \`clientPortAddress\` too if its own line has them. Other lines stay.
 
 These keys matter only to members of an ensemble, as \`initLimit\` and \`syncLimit\` do, which they require:
 

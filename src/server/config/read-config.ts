@@ -19,7 +19,7 @@ import { dynamicFileOf, readDynamicFile, versionInName } from './dynamic-config.
 import type { EnsembleConfig } from './ensemble-config.js'
 import { knownKey, knownKeys } from './known-keys.js'
 import { parseProperties } from './properties.js'
-import { isOfMembers, type MemberLine, readMembers } from './read-members.js'
+import { isOfMembers, listOf, type MemberLine, readMembers } from './read-members.js'
 import { harmlessMeaning, isHarmless, refusalOf, refusedKeys } from './refused-keys.js'
 import { ensembleProvider } from './settings/server-settings.js'
 import { isExact, mustBeValid, restrictsAccess, mustBeNamed } from './strict-keys.js'
@@ -31,6 +31,8 @@ export interface ReadConfig {
   readonly config: ServerConfig
   /** The server's ensemble; undefined for a standalone server. */
   readonly ensemble: EnsembleConfig | undefined
+  /** The list of a standalone server that has a line `server.N`. */
+  readonly alone?: EnsembleConfig
   /** The file with the servers' lines. */
   readonly membersFile: string
   readonly warnings: readonly string[]
@@ -113,7 +115,8 @@ export function readConfig(
   checkAdmin(config, places)
   checkPeerSecurity(config, places)
   if (named.ensemble !== undefined) checkLimits(config, file)
-  return { config, ensemble: named.ensemble, membersFile: other ?? file, warnings, places }
+  const alone = named.alone && { alone: listOf(named.alone) }
+  return { config, ensemble: named.ensemble, ...alone, membersFile: other ?? file, warnings, places }
 }
 
 /** Sets one key from a flag or a program, as if it were in a file. Throws {@link ConfigError}. */

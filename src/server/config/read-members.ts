@@ -59,6 +59,12 @@ export function readEnsemble(lines: readonly Property[], file: string, version: 
   return ensembleOf(collect(lines, file), file, version)
 }
 
+/** The list that has only this server. */
+export function listOf({ property, member }: MemberLine): EnsembleConfig {
+  const sid = BigInt(keyOf.exec(property.key.trim())![2]!)
+  return { members: new Map([[sid, member]]), groups: new Map(), weights: new Map() }
+}
+
 interface MemberSettings extends Pick<EnsembleConfig, 'groups' | 'weights'> {
   readonly servers: ReadonlyMap<bigint, MemberLine>
 }

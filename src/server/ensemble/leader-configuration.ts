@@ -45,7 +45,7 @@ export class LeaderConfiguration implements Reconfiguration {
     if (versionOf(next) <= version) {
       this.parts.logger.error(
         {},
-        `reconfig is refused: the list of members has version ${version.toString(16)}, but the data has only reached zxid ${versionOf(next).toString(16)}, as after a reset. To reset the list too, stop all servers. On each, remove the line dynamicConfigFile, ${howToChoose}`,
+        `reconfig is refused: the list of members has version ${version.toString(16)}, but the data has only reached zxid ${versionOf(next).toString(16)}, as after a reset. To reset the list too, stop all servers. On each, ${howToChoose}`,
       )
       return ErrorCode.SystemError
     }

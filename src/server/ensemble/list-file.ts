@@ -40,7 +40,7 @@ export function parseListFile(bytes: Buffer, file: string): ListFile {
       `${file} is damaged (${problem}); write the current members to zoo.cfg, remove this file, and start again`,
     )
   // The version is the last line, so a truncated file lacks it.
-  if (!/^version=/m.test(text)) throw damaged('it has no line version')
+  if (!/^version=\w+[\r\n]/m.test(text)) throw damaged('it has no complete line version')
   const [[owner], [overrides], [enabled]] = [
     comments('of'),
     comments('overrides'),

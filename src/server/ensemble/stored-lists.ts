@@ -11,6 +11,8 @@ import {
   configText,
   type EnsembleConfig,
   hasSameServers,
+  hasSameVotes,
+  isFromReconfig,
   serversText,
   versionOf,
 } from '../config/ensemble-config.js'
@@ -86,7 +88,7 @@ export class StoredLists {
 
   /** RECONFIGURATION-53, for messages. */
   get howToChoose(): string {
-    return `write its lines server.N to ${this.options.listedIn}, create the empty file ${this.pathOf(listFiles.chosen)}, and start again`
+    return `put its lines server.N into ${this.options.listedIn}, without dynamicConfigFile, create the empty file ${this.pathOf(listFiles.chosen)}, and start again`
   }
 
   /** RECONFIGURATION-52: the lists of a start. It changes no file. Throws {@link ConfigError} for a contradiction. */
@@ -94,19 +96,16 @@ export class StoredLists {
     const found = this.find(logged)
     const decided = decideLists(found)
     if (decided.row !== 'contradicted') return decided
-    const { listed, listedIn, dataDir } = this.options
-    const { newest } = decided
-    const place =
-      newest === found.active
-        ? this.pathOf(listFiles.active)
-        : newest === found.pending
-          ? this.pendingFile
-          : `the data of ${dataDir}`
-    throw new ConfigError(
-      `${listedIn} lists ${serversText(listed)}, but configuration ${versionOf(newest).toString(16)} in ${place} has ${serversText(newest)}. ` +
-        `To rejoin that ensemble, list the latter servers in ${listedIn}${newest.members.has(this.options.sid) ? '' : ', with this one and reconfigEnabled=true'}. ` +
-        `To use another list, first make sure that the latter servers can't form a quorum beside it; then ${this.howToChoose}`,
-    )
+    throw this.contradiction(found, decided.newest)
+  }
+
+  /** RECONFIGURATION-52: a standalone server can't follow stored lists. Throws {@link ConfigError} if they would apply. */
+  checkStandalone(): void {
+    const found = this.find(undefined)
+    const decided = decideLists(found)
+    const lists = decided.row === 'contradicted' ? [decided.newest] : [decided.active, decided.pending]
+    const other = lists.find((list) => isFromReconfig(list) && !hasSameVotes(list!, found.listed))
+    if (other !== undefined) throw this.contradiction(found, other)
   }
 
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
@@ -186,6 +185,21 @@ export class StoredLists {
       history: active?.history ?? { earlier, overridden: 0n, wasEnabled: false },
       logged,
     }
+  }
+
+  private contradiction(found: FoundLists, newest: EnsembleConfig): ConfigError {
+    const { listed, listedIn, dataDir } = this.options
+    const place =
+      newest === found.active
+        ? this.pathOf(listFiles.active)
+        : newest === found.pending
+          ? this.pendingFile
+          : `the data of ${dataDir}`
+    return new ConfigError(
+      `${listedIn} lists ${serversText(listed)}, but configuration ${versionOf(newest).toString(16)} in ${place} has ${serversText(newest)}. ` +
+        `To rejoin that ensemble, list the latter servers in ${listedIn}${newest.members.has(this.options.sid) ? '' : ', with this one and reconfigEnabled=true'}. ` +
+        `To use another list, first make sure that the latter servers can't form a quorum beside it; then ${this.howToChoose}`,
+    )
   }
 
   private report({ row, active }: StartingLists): void {

@@ -21,6 +21,7 @@ import { bugMutants } from './replayed.js'
 import { replicationMutants } from './replication.js'
 import { slowMemberMutants } from './slow-members.js'
 import { storageMutants } from './storage.js'
+import { storedListMutants } from './stored-lists.js'
 import { treeMutants } from './tree.js'
 import { watcherMutants } from './watcher.js'
 import { zabMutants } from './zab.js'
@@ -43,6 +44,7 @@ export const mutants: readonly Mutant[] = [
   ...localSessionMutants,
   ...quorumPortMutants,
   ...storageMutants,
+  ...storedListMutants,
   ...outsideMutants,
   ...combinationMutants,
   ...electionMutants,

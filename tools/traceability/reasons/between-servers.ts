@@ -152,7 +152,7 @@ export const betweenServers: readonly Reason[] = [
     because: 'it concerns time, and the machines have no clock: a server can look at any moment',
   },
   {
-    rules: ['BROADCAST-105'],
+    rules: ['BROADCAST-105', 'RECONFIGURATION-54', 'RECONFIGURATION-55'],
     forms: ['machine'],
     because: 'in each model, all servers adopt configurations or none does',
   },
@@ -163,6 +163,11 @@ export const betweenServers: readonly Reason[] = [
     ],
     forms: ['machine'],
     because: 'it concerns the text of a configuration, which the machines get as input',
+  },
+  {
+    rules: ['RECONFIGURATION-52', 'RECONFIGURATION-53'],
+    forms: ['machine'],
+    because: 'it concerns files that differ, and a machine has one durable copy of its configurations',
   },
   {
     rules: ['ELECTION-78'],

@@ -10,6 +10,7 @@ import type { ServerConfig } from '../../config/config.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
 import { configText, type EnsembleConfig, versionOf } from '../../config/ensemble-config.js'
 import type { Member } from '../../config/members.js'
+import type { ReadConfig } from '../../config/read-config.js'
 import { type ListCopies, listFiles, readListFile, StoredLists } from '../../ensemble/stored-lists.js'
 import { reasonOf } from '../../storage/errors.js'
 import { replaceFileSync } from '../../storage/replace-file.js'
@@ -36,6 +37,22 @@ export function listsOnDisk(
     copies: zooCfg === undefined ? undefined : new ConfigurationFolder(resolve(zooCfg), sid, listed, logger),
     logger,
   })
+}
+
+/** RECONFIGURATION-52: throws ConfigError if a standalone server's line is that of a member with other stored voters. */
+export function checkStandalone(
+  { config, alone }: ReadConfig,
+  zooCfg: string | undefined,
+  logger: Logger,
+): void {
+  const stored = resolve(config.dataDir, listFiles.active)
+  if (!existsSync(stored)) return
+  for (const sid of alone?.members.keys() ?? [])
+    listsOnDisk(sid, alone!, zooCfg, config, logger).checkStandalone()
+  logger.warn(
+    {},
+    `${stored} belongs to a member of an ensemble, but this server runs standalone: that ensemble won't get its writes`,
+  )
 }
 
 /**

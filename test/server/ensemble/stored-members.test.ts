@@ -1,0 +1,255 @@
+/** Servers that can't store their members, lack `reconfigEnabled`, or return to static lists. */
+// runner: computes
+import test from 'ava'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { replaceFileSync } from '../../../src/server/storage/replace-file.js'
+import { ChangingMembers, line } from '../../support/changing-members.js'
+import { logMessagesTo } from '../../support/loggers.js'
+import { list } from '../../support/member-lists.js'
+import { reconfigOf } from '../../support/reconfig-requests.js'
+import { create } from '../../support/requests.js'
+
+class Operated extends ChangingMembers {
+  constructor(readonly log: string[] = []) {
+    super(1, {}, () => logMessagesTo(log, 'info', 'warn', 'error'))
+  }
+
+  /** Server 3 leads the voters 1 to 3, and server 4 is ready to join. */
+  static async ready(...withoutKey: number[]): Promise<Operated> {
+    const members = new Operated()
+    for (const sid of [1, 2, 3]) members.boot(sid, '1 2 3', !withoutKey.includes(sid))
+    await members.serve(1, 2, 3)
+    members.boot(4, '1 2 3 4')
+    await members.serve(4)
+    return members
+  }
+
+  /** Starts a server with a new `zoo.cfg`, on its disk. */
+  boot(sid: number, listed: string, reconfigEnabled = true): void {
+    const old = this.members.get(sid)
+    old?.crash('kill')
+    const member = this.create(sid, list(listed), { reconfigEnabled })
+    if (old !== undefined) member.disk = old.disk
+    member.start()
+  }
+
+  async serve(...sids: number[]): Promise<void> {
+    await this.pass(1000)
+    await this.until(`${sids.join()} serve`, () =>
+      sids.every((sid) => this.member(sid).server?.core !== undefined),
+    )
+  }
+
+  /** Until the server's next start, one operation fails on a path. */
+  block(sid: number, blocked: string): void {
+    this.member(sid).disk.fault = (operation, path) => {
+      if (`${operation} ${path}` === blocked) throw new Error('no space')
+    }
+  }
+
+  /** Asks for a change, and returns the answer if one arrives. */
+  async change(asked: Parameters<typeof reconfigOf>[0]): Promise<number | undefined> {
+    const client = await this.client(3)
+    const answer = await this.finish(client.request(reconfigOf(asked)).catch(() => undefined))
+    await this.pass(1000)
+    return answer?.err
+  }
+
+  sidsOf(sid: number): string {
+    return this.shown(sid).split(' @')[0]!
+  }
+}
+
+const addFour = { joiningServers: line(4) }
+
+for (const [who, sid, blocked, asked] of [
+  ['a follower', 2, 'create /data/ensemble.next.tmp', addFour],
+  ['a follower', 2, 'fsyncFolder /data', addFour],
+  ['a follower', 2, 'remove /data/ensemble.next', addFour],
+  ['a joiner', 4, 'create /data/ensemble.active.tmp', addFour],
+  [
+    'a follower that changes its role',
+    2,
+    'rename /data/ensemble.active.tmp',
+    { joiningServers: `${line(2, 'observer')},${line(4)}` },
+  ],
+  ['a leader', 3, 'sync /data/ensemble.active.tmp', addFour],
+  ['a leader that hands over', 3, 'append /data/ensemble.active.tmp', { ...addFour, leavingServers: '3' }],
+] as const)
+  test(`RECONFIGURATION-22: ${who} stops if "${blocked}" fails, and returns when there is room`, async (t) => {
+    const members = await Operated.ready()
+    members.block(sid, blocked)
+    t.is(await members.change(asked), sid === 3 ? undefined : ErrorCode.Ok)
+    await members.until('it stops', () => !members.member(sid).isUp)
+    t.regex(
+      members.failures.pop()!.message,
+      /can't store the ensemble's members \(no space\)\. Make room in \/data/,
+    )
+    members.member(sid).start()
+    await members.serve(1, 2, 3, 4)
+    t.regex(members.shown(sid), / 4 @100000002$/)
+    t.deepEqual(members.failures, [])
+  })
+
+test('RECONFIGURATION-22: a configuration that a needed voter can’t store isn’t committed', async (t) => {
+  const members = await Operated.ready()
+  members.crash(1)
+  members.block(2, 'create /data/ensemble.next.tmp')
+  t.is(await members.change(addFour), undefined)
+  members.member(2).start()
+  await members.until('it has read its log', () => members.server(2).isStarted)
+  t.is(members.server(2).tree.lastProcessedZxid, 0x1_0000_0001n)
+})
+
+test('RECONFIGURATION-22, ELECTION-77: a looking server that can’t store a newer configuration stops', async (t) => {
+  const members = await Operated.ready()
+  members.crash(1)
+  await members.change(addFour)
+  members.member(1).start()
+  members.block(1, 'create /data/ensemble.active.tmp')
+  await members.until('it looks', () => members.server(1).isStarted)
+  await members.until('it stops', () => !members.member(1).isUp)
+  t.regex(members.failures.join(), /^StorageError: \/data\/ensemble\.active: can't store/)
+})
+
+test('RECONFIGURATION-11: a leader that can’t write the new configuration refuses it, and still leads', async (t) => {
+  const members = await Operated.ready()
+  members.block(3, 'create /data/ensemble.next.tmp')
+  t.is(await members.change(addFour), ErrorCode.SystemError)
+  t.is((await members.ask(await members.client(1), create('/a'))).err, ErrorCode.Ok)
+  t.is(members.shown(3), '1 2 3 @100000000')
+  t.deepEqual(members.failures, [])
+})
+
+test('RECONFIGURATION-22: a leader stops if a refused configuration may stay on its disk', async (t) => {
+  const members = await Operated.ready()
+  members.block(3, 'fsyncFolder /data')
+  t.is(await members.change(addFour), undefined)
+  await members.until('it stops', () => !members.member(3).isUp)
+})
+
+for (const restarts of [false, true])
+  test(`RECONFIGURATION-54: a voter without the key counts by the new list${restarts ? ', after a restart too' : ''}`, async (t) => {
+    const members = await Operated.ready(2)
+    members.boot(5, '1 2 3 5')
+    await members.serve(5)
+    members.crash(1)
+    for (const sid of [4, 5]) t.is(await members.change({ joiningServers: line(sid) }), ErrorCode.Ok)
+    t.is(members.sidsOf(2), '1 2 3 4 5')
+    members.member(1).start()
+    if (restarts) members.boot(2, '1 2 3', false)
+    for (const sid of [1, 2]) members.cut(sid, [3, 4, 5])
+    await members.pass(20_000)
+    t.deepEqual(
+      [1, 2].map((sid) => members.server(sid).serving),
+      [undefined, undefined],
+    )
+    t.deepEqual(members.failures, [])
+  })
+
+test('RECONFIGURATION-54: a server without the key takes over, and accepts reconfig once it has the advised key', async (t) => {
+  const members = await Operated.ready(2)
+  t.is(await members.change({ joiningServers: line(1, 'observer') }), ErrorCode.Ok)
+  const weights = ['group.1=2:3', 'weight.3=0']
+  await members.change({ newMembers: [line(1, 'observer'), line(2), line(3), ...weights].join() })
+  members.boot(3, '1 2 3')
+  await members.serve(1, 2, 3, 4)
+  const three = { newMembers: [2, 3, 4].map((sid) => line(sid)).join() }
+  t.is(await members.change(three), ErrorCode.ReconfigDisabled)
+  t.regex(members.log.join(), /set reconfigEnabled=true, or this server refuses reconfig/)
+  members.boot(2, '1 2 3')
+  await members.serve(1, 2, 3, 4)
+  t.is(await members.change(three), ErrorCode.Ok)
+  t.deepEqual(members.failures, [])
+})
+
+for (const order of ['234', '243', '324', '342', '423', '432'])
+  test(`RECONFIGURATION-46, RECONFIGURATION-55: servers return to static lists in the order ${order}, and change by restarts`, async (t) => {
+    const members = await Operated.ready()
+    await members.change({ ...addFour, leavingServers: '1' })
+    members.crash(1)
+    const sids = order.split('').map(Number)
+    for (const sid of sids) {
+      members.crash(sid)
+      await members.serve(...sids.filter((other) => other !== sid))
+      members.boot(sid, '2 3 4', false)
+      await members.serve(2, 3, 4)
+    }
+    members.crash(4)
+    await members.serve(2, 3)
+    for (const sid of [5, 2, 3, 5]) {
+      members.boot(sid, '2 3 5', false)
+      await members.serve(sid)
+      t.is(members.shown(sid), '2 3 5 @0')
+    }
+    t.deepEqual(members.failures, [])
+  })
+
+test('RECONFIGURATION-55: a server that has missed a reconfig finds it in the history of a static leader', async (t) => {
+  const members = await Operated.ready()
+  members.crash(1)
+  members.boot(1, '1 2 3', false)
+  await members.serve(1)
+  members.crash(1)
+  await members.change(addFour)
+  for (const sid of [2, 3, 4]) members.crash(sid)
+  for (const sid of [2, 3]) members.boot(sid, '1 2 3 4', false)
+  members.boot(1, '1 2 3')
+  await members.serve(1, 2, 3)
+  t.is(members.sidsOf(1), '1 2 3 4')
+  t.deepEqual(members.failures, [])
+})
+
+test('RECONFIGURATION-55: an old reconfig from a static leader’s history doesn’t keep a static server from restarting', async (t) => {
+  const members = await Operated.ready(1)
+  await members.client(1)
+  await members.pass(1000)
+  members.crash(1)
+  await members.change(addFour)
+  for (const sid of [2, 3, 4]) members.boot(sid, '1 2 3 4', false)
+  await members.serve(2, 3, 4)
+  members.crash(4)
+  for (const sid of [2, 3]) members.boot(sid, '1 2 3', false)
+  for (let starts = 0; starts < 2; starts++) {
+    members.boot(1, '1 2 3', false)
+    await members.serve(1, 2, 3)
+  }
+  t.is(members.shown(1), '1 2 3 @0')
+})
+
+for (const [advice, listed, key] of [
+  ["put these lines into this server's zoo.cfg", '1 2 3 4', false],
+  ['set reconfigEnabled=true there', '1 2 3', true],
+] as const)
+  test(`RECONFIGURATION-46: a static list with other votes establishes no leader; ${advice}`, async (t) => {
+    const members = await Operated.ready()
+    await members.change(addFour)
+    for (const sid of [1, 2, 3, 4]) members.crash(sid)
+    replaceFileSync(members.member(1).disk, '/data', 'ensemble.override', '')
+    members.boot(1, '1 2 3', false)
+    for (const sid of [2, 3]) members.member(sid).start()
+    await members.pass(5000)
+    t.is(members.server(3).serving, undefined)
+    t.true(members.log.join().includes(advice))
+    members.boot(1, listed, key)
+    await members.serve(1, 2, 3)
+    t.deepEqual(members.failures, [])
+  })
+
+test('RECONFIGURATION-52: a client’s setData of /zookeeper/config is no reconfig', async (t) => {
+  const members = await Operated.ready(1)
+  const data = Buffer.from(`${line(1)}\nversion=100000002`)
+  t.like(
+    await members.ask(await members.client(1), {
+      op: 'setData',
+      path: '/zookeeper/config',
+      data,
+      version: -1,
+    }),
+    { err: 0, zxid: 0x1_0000_0002n },
+  )
+  await members.pass(1000)
+  members.boot(1, '1 2 3', false)
+  await members.serve(1)
+  t.is(members.sidsOf(1), '1 2 3')
+})

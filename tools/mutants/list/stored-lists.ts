@@ -1,0 +1,103 @@
+/** Mistakes in storing the members, and in choosing among their lists. */
+import type { Mutant } from '../mutant.js'
+
+const tests = ['dist/test/server/ensemble/stored-*.test.js']
+
+export const storedListMutants: readonly Mutant[] = [
+  {
+    id: 'learner-continues-without-its-list',
+    file: 'src/server/ensemble/learner-service.ts',
+    find: "configuration.hasFailed && effect.type !== 'LEFT'",
+    replace: 'false',
+    rules: ['RECONFIGURATION-22'],
+    tests,
+  },
+  {
+    id: 'leader-continues-without-its-list',
+    file: 'src/server/ensemble/leader-service.ts',
+    find: "parts.configuration.hasFailed && effect.type !== 'LEFT'",
+    replace: 'false',
+    rules: ['RECONFIGURATION-22'],
+    tests,
+  },
+  {
+    id: 'refused-list-stays-on-disk',
+    file: 'src/server/ensemble/configuration.ts',
+    find: 'this.store(() => this.options.files?.dropPending());',
+    replace: '',
+    rules: ['RECONFIGURATION-22'],
+    tests,
+  },
+  {
+    id: 'dropped-list-is-not-synced',
+    file: 'src/server/ensemble/stored-lists.ts',
+    find: 'disk.remove(this.pathOf(name));',
+    replace: 'return disk.remove(this.pathOf(name));',
+    rules: ['RECONFIGURATION-22'],
+    tests,
+  },
+  {
+    id: 'static-list-is-outdated',
+    file: 'src/server/ensemble/learner-links.ts',
+    find: 'configuration.hasStaticCopy(message.sid)',
+    replace: 'false',
+    rules: ['RECONFIGURATION-46'],
+    tests,
+  },
+  {
+    id: 'no-static-list-is-outdated',
+    file: 'src/server/ensemble/learner-links.ts',
+    find: 'configuration.hasStaticCopy(message.sid)',
+    replace: 'true',
+    rules: ['RECONFIGURATION-46'],
+    tests,
+  },
+  {
+    id: 'stale-copy-is-pending',
+    file: 'src/server/ensemble/stored-lists.ts',
+    find: 'isCopy || ',
+    replace: '',
+    rules: ['RECONFIGURATION-52'],
+    tests,
+  },
+  {
+    id: 'set-data-counts-as-reconfig',
+    file: 'src/server/ensemble/member-data.ts',
+    find: 'node?.version !== -1 || ',
+    replace: '',
+    rules: ['RECONFIGURATION-52'],
+    tests,
+  },
+  {
+    id: 'choice-counts-twice',
+    file: 'src/server/ensemble/stored-lists.ts',
+    find: 'this.remove(listFiles.chosen);',
+    replace: ';',
+    rules: ['RECONFIGURATION-53'],
+    tests,
+  },
+  {
+    id: 'overridden-reconfig-is-adopted',
+    file: 'src/server/ensemble/configuration.ts',
+    find: ' && versionOf(sent) > this.overridden',
+    replace: '',
+    rules: ['RECONFIGURATION-54'],
+    tests,
+  },
+  {
+    id: 'unannounced-reconfig-is-ignored',
+    file: 'src/server/ensemble/configuration.ts',
+    find: 'this.take(logged);',
+    replace: ';',
+    rules: ['RECONFIGURATION-55'],
+    tests,
+  },
+  {
+    id: 'unannounced-reconfig-is-not-overridden',
+    file: 'src/server/ensemble/configuration.ts',
+    find: 'files?.override(versionOf(logged))',
+    replace: '{}',
+    rules: ['RECONFIGURATION-55'],
+    tests,
+  },
+]
