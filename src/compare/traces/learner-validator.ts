@@ -102,7 +102,9 @@ export class LearnerValidator {
   }
 
   private adopts(version = 0n): boolean {
-    return this.dormant === undefined || (version > this.dormant.after && counterOf(Number(version)) !== 0)
+    return (
+      this.dormant === undefined || (BigInt(version) > this.dormant.after && counterOf(Number(version)) !== 0)
+    )
   }
 
   /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */

@@ -12,6 +12,7 @@ const wide: ReadonlySet<string> = new Set([
   'zxid',
   'configVersion',
   'seenVersion',
+  'adoptsAfter',
   'czxid',
   'mzxid',
   'pzxid',
