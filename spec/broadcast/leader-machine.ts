@@ -46,7 +46,7 @@ const joiningLearners = {
 /** In every state, a learner is either admitted or refused. */
 const refusingNewer = {
   guard: 'hasNewerMembers',
-  actions: 'refuse',
+  actions: 'refuseNewerMembers',
   meta: { rule: 'BROADCAST-68', clause: 'a', isException: true },
 } as const
 
@@ -104,7 +104,8 @@ export const leaderMachine = setup({
     addLateLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLateLearner),
     writeAcceptedEpoch: does(actions.writeAcceptedEpoch),
     offerEpoch: does(actions.offerEpoch),
-    refuse: does<'FOLLOWERINFO' | 'OBSERVERINFO' | 'ACKEPOCH'>(actions.refuse),
+    refuse: does<'ACKEPOCH'>(actions.refuse),
+    refuseNewerMembers: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.refuse),
     acceptLearner: does<'ACKEPOCH'>(actions.acceptLearner),
     synchronizeWaiting: does(actions.synchronizeWaiting),
     synchronizeLate: does<'ACKEPOCH'>(actions.synchronizeLate),

@@ -75,7 +75,8 @@ export const serverMachine = setup({
     raiseEpoch: does(raiseEpoch),
     load: does(load),
     loseMemory: does(loseMemory),
-    adoptMembers: does<'ELECTED' | 'NEWER_MEMBERS'>(adoptMembers),
+    adoptMembers: does<'ELECTED'>(adoptMembers),
+    adoptNewerMembers: does<'NEWER_MEMBERS'>(adoptMembers),
     refuse: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(refuse),
   },
 }).createMachine({
@@ -112,7 +113,7 @@ export const serverMachine = setup({
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
-        NEWER_MEMBERS: { actions: 'adoptMembers', meta: { rule: 'ELECTION-77' } },
+        NEWER_MEMBERS: { actions: 'adoptNewerMembers', meta: { rule: 'ELECTION-77' } },
         ELECTED: [
           {
             guard: 'isItself',

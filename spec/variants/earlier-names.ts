@@ -9,7 +9,17 @@ type Names = Readonly<Record<string, string>>
 /** Today's names of actions, by machine and earlier name. */
 const renamedActions: Readonly<Record<string, Names>> = {
   tree: { look: 'keepRequest' },
+  server: { adoptMembers: 'adoptNewerMembers' },
 }
+
+/** Actions that share their function with an earlier one, which a patch may name for their events too. */
+interface SplitActions {
+  refuseNewerMembers: 'refuse'
+  adoptNewerMembers: 'adoptMembers'
+}
+
+/** The action from which this one was split, if any. */
+export type EarlierAction<Name> = Name extends keyof SplitActions ? SplitActions[Name] : never
 
 type EarlierStates = typeof earlierPermissionStates
 
@@ -23,11 +33,12 @@ const hasState = (machine: AnyStateMachine | undefined, name: string): boolean =
 /** The earlier name of a state, if it has one. */
 export type EarlierState<Name> = Name extends keyof EarlierStates ? EarlierStates[Name] : never
 
-/** A variant that replaces an action by its earlier name replaces today's. */
+/** A variant that replaces an action by its earlier name replaces today's, unless it replaces both. */
 export function acceptEarlierActions(spec: AnyStateMachine, changed: AnyStateMachine): AnyStateMachine {
   const { actions } = changed.implementations
+  const isReplaced = (name: string) => name in actions && actions[name] !== spec.implementations.actions[name]
   const replaced = Object.entries(renamedActions[spec.id] ?? {})
-    .filter(([earlier]) => earlier in actions && actions[earlier] !== spec.implementations.actions[earlier])
+    .filter(([earlier, today]) => isReplaced(earlier) && !isReplaced(today))
     .map(([earlier, today]) => [today, actions[earlier]] as const)
   return replaced.length === 0 ? changed : changed.provide({ actions: Object.fromEntries(replaced) })
 }

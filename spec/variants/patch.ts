@@ -96,6 +96,9 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
 /** Rules of side paths that a variant needn't know: their transitions don't keep it from removing a state or adding an event. */
 const optionalRules: readonly unknown[] = [
   'SESSION-72',
+  'ELECTION-77',
+  'BROADCAST-68',
+  'RECONFIGURATION-47',
   'CLIENT-85',
   'LOCK-16',
   'SEMAPHORE-17',
@@ -154,6 +157,13 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
   const before = transitionList(config)
   const turns = before.map((_, turn) => `#${turn + 1}`)
   const given = Object.entries(fields(change))
+  // Patches exist that count the inserted transition, and others that don't. Only the former can name a second one.
+  if (
+    before.length === 2 &&
+    isInserted(before[0]!) &&
+    given.every(([key]) => key === '#1' || !key.startsWith('#'))
+  )
+    return [before[0], ...transitionList(patchedTransitions(machine, at, before[1], change))]
   if (given.every(([key]) => key.startsWith('#'))) {
     const made: (Fields | null)[] = [...before]
     for (const [turn, value] of given) {
@@ -171,6 +181,9 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
     )
   return [patchedTransition(machine, at, first, fields(change)), ...exceptions]
 }
+
+/** The only transition that was released in front of an existing one: of the leader's OBSERVERINFO. */
+const isInserted = ({ meta }: Fields): boolean => fields(meta)['rule'] === 'RECONFIGURATION-47'
 
 const isException = ({ meta }: Fields): boolean => fields(meta)['isException'] === true
 

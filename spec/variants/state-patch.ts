@@ -2,7 +2,7 @@
 import type { AnyStateMachine, EventFrom, StateSchemaFrom } from 'xstate'
 import type { Taking } from '../notation/named.js'
 import type { Asks } from '../recipes/request.js'
-import type { EarlierState } from './earlier-names.js'
+import type { EarlierAction, EarlierState } from './earlier-names.js'
 
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
@@ -97,7 +97,7 @@ type NamesForEvent<Functions, On extends string> = {
     params: infer Params,
   ) => unknown
     ? [Taking<On>] extends [Params]
-      ? Name
+      ? Name | EarlierAction<Name>
       : never
     : never
 }[keyof Functions] &

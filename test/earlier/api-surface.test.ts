@@ -2,6 +2,7 @@
 // runner: computes, alone, large, needs types
 import test from 'ava'
 import { ApiSurface, readPin } from './api-surface.js'
+import { findChanged } from './machine-surface.js'
 
 const surface = new ApiSurface('.')
 
@@ -40,4 +41,26 @@ test('a missing module, export, member or state is reported', async (t) => {
     ['./spec/acl/permission-machine = permissionMachine', ['fourthCheck']],
   ] as const
   t.is((await surface.findMissing(gone)).length, gone.length)
+})
+
+/** These releases contradict each other in three places. `variants.test.ts` has the variants of both. */
+const contradictions = {
+  '557b43db': [
+    'leaderMachine discovery awaitingLearners on OBSERVERINFO: !RECONFIGURATION-47/acceptingEpoch/makesQuorumConnected BROADCAST-21//isAdmitted',
+  ],
+  df7baa61: ['leaderMachine (actions) refuse: ACKEPOCH', 'serverMachine (actions) adoptMembers: ELECTED'],
+}
+
+for (const [release, expected] of Object.entries(contradictions))
+  test(`the transitions of ${release} keep their numbers, and its guards and actions their events`, async (t) => {
+    const pin = readPin(`test/earlier/files/${release}/machines.txt.gz`)
+    t.deepEqual(findChanged(pin, await surface.listMachines()), expected)
+  })
+
+test('swapped transitions are reported, and so is a second one that is no exception', (t) => {
+  const isChanged = (pinned: string, today: string) =>
+    findChanged([['on', pinned.split(' ')]], [['on', today.split(' ')]]).length > 0
+  t.true(isChanged('A//a A//b', 'A//b A//a'))
+  t.true(isChanged('A//a', 'A//a B//'))
+  t.false(isChanged('A//', 'A//a !B//'))
 })

@@ -2,6 +2,7 @@
  * Lists what a built checkout's public modules offer: exports, the members of every type that they reach, and the names in their machines.
  * To pin a release, run `node dist/test/earlier/api-surface.js CHECKOUT [EARLIER_PIN…] | gzip -9n > api.txt.gz`.
  * With `--required` in place of the earlier pins, it prints `required.txt.gz`: the members that a program had to give each type.
+ * With `--machines`, it prints `machines.txt.gz`: the order of transitions, and the events of guards and actions.
  *
  * A line of a pin is a path, a colon, and the names at its end. In a path, `()` is a call's result, `(0)` a parameter, `<0>` a type
  * argument, `[]` a record's value, and `X.y` a member of the case X of a union. A path with `=` after its module leads through values, not types.
@@ -12,8 +13,8 @@ import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import ts from 'typescript'
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
+import { type Line, listEventsOfFunctions, listTransitions } from './machine-surface.js'
 
-type Line = readonly [path: string, names: readonly string[]]
 type Edge = readonly [name: string, type: ts.Type]
 
 export const readPin = (file: string): readonly Line[] =>
@@ -112,6 +113,23 @@ export class ApiSurface {
         return fewest.map((name) => `${path}: ${name}`)
       })
     })
+  }
+
+  /** The transitions of each state and event in their order, and the events of each guard and action. */
+  async listMachines(): Promise<readonly Line[]> {
+    const lines: Line[] = []
+    const seen = new Set<unknown>()
+    for (const [module, file] of this.modules) {
+      if (!module.endsWith('-machine')) continue
+      const exports = (await import(pathToFileURL(file).href)) as Record<string, Partial<AnyStateMachine>>
+      for (const [name, type] of new Map(this.exportsOf(module))) {
+        const root = exports[name]?.root
+        if (root === undefined || seen.has(root)) continue
+        seen.add(root)
+        lines.push(...listTransitions(name, root), ...listEventsOfFunctions(name, type, this.checker))
+      }
+    }
+    return lines
   }
 
   private findShapes(path: string): readonly (readonly string[])[] {
@@ -238,14 +256,17 @@ function byCase(members: readonly Edge[]): readonly Edge[] {
 
 if (process.argv[1] === import.meta.filename) {
   const [checkout = '.', ...pins] = process.argv.slice(2)
-  const isRequired = pins[0] === '--required'
   const surface = new ApiSurface(checkout)
+  const whole =
+    pins[0] === '--required'
+      ? surface.listRequired()
+      : pins[0] === '--machines'
+        ? await surface.listMachines()
+        : undefined
   const known = new Set(
-    (isRequired ? [] : pins)
-      .flatMap(readPin)
-      .flatMap(([path, names]) => names.map((name) => `${path} ${name}`)),
+    (whole ? [] : pins).flatMap(readPin).flatMap(([path, names]) => names.map((name) => `${path} ${name}`)),
   )
-  for (const [path, names] of isRequired ? surface.listRequired() : await surface.list()) {
+  for (const [path, names] of whole ?? (await surface.list())) {
     const added = names.filter((name) => !known.has(`${path} ${name}`))
     if (added.length > 0) console.log(`${path}: ${added.join(' ')}`)
   }

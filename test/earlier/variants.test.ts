@@ -1,11 +1,19 @@
-/** Variants of fecbd58d load, although their machines have got transitions that they don't know. */
+/** Variants of earlier releases load, although their machines have got transitions that they don't know. */
 // runner: computes
 import test from 'ava'
 import type { AnyStateMachine } from 'xstate'
+import type { LeaderContext, LeaderEvent } from '../../spec/broadcast/leader-context.js'
+import { leaderMachine } from '../../spec/broadcast/leader-machine.js'
+import { electionMachine } from '../../spec/election/election-machine.js'
+import { type ServerContext, type ServerEvent, serverMachine } from '../../spec/ensemble/server-machine.js'
+import { named } from '../../spec/notation/named.js'
 import { lockMachine } from '../../spec/recipes/lock/lock-machine.js'
 import { queueMachine } from '../../spec/recipes/queue/queue-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { add, patch } from '../../spec/variants/patch.js'
+import { provide } from '../../spec/variants/provide.js'
+import type { StatePatch, TransitionsPatch } from '../../spec/variants/state-patch.js'
+import { defineVariant, varied } from '../../spec/variants/variant.js'
 
 const targetsOf = (machine: AnyStateMachine, state: string, event: string) =>
   machine
@@ -42,4 +50,74 @@ test('any other transition to a removed state is refused', (t) => {
 test('a variant can add an event that has only optional transitions', (t) => {
   const machine = add({ states: { putting: { on: { REFUSED: 'idle' } } } })(queueMachine)
   t.deepEqual(targetsOf(machine, 'putting', 'REFUSED'), ['idle', 'withdrawing'])
+})
+
+const patchDiscovery = (states: Record<string, StatePatch | null>) =>
+  patch({ states: { discovery: { states } } })(leaderMachine)
+
+test('a patch of OBSERVERINFO reaches its transition, whether it counts that of a promoted observer or not', (t) => {
+  const actionsAfter = (OBSERVERINFO: TransitionsPatch) =>
+    patchDiscovery({ awaitingLearners: { on: { OBSERVERINFO } } })
+      .getStateNodeById('leader.discovery.awaitingLearners')
+      .transitions.get('OBSERVERINFO')!
+      .flatMap(({ actions }): readonly unknown[] => actions)
+  const late = { actions: 'addLateLearner' }
+  for (const change of [late, { '#1': late }, { '#2': late }])
+    t.deepEqual(actionsAfter(change), ['addLearner', 'addLateLearner'])
+  t.deepEqual(actionsAfter({ '#1': late, '#2': {} }), ['addLateLearner', 'addLearner'])
+  t.throws(() => actionsAfter({ '#3': late }), { message: /#1, #2/ })
+})
+
+test('the transitions for changing members keep no variant from removing a state or adding an event', (t) => {
+  const withoutWrite = patch({
+    states: {
+      elected: { on: { LEAD: { '#1': null } } },
+      discovery: {
+        states: {
+          acceptingEpoch: null,
+          awaitingLearners: { on: { FOLLOWERINFO: { '#1': { target: 'awaitingEpochAcks' } } } },
+        },
+      },
+    },
+  })(leaderMachine)
+  t.deepEqual(targetsOf(withoutWrite, 'discovery.awaitingLearners', 'OBSERVERINFO'), [undefined])
+  t.notThrows(() => add({ on: { FOLLOWERINFO: { actions: 'keepLearner' } } })(leaderMachine))
+  const looking = {
+    initial: 'collecting',
+    states: { counting: null, collecting: { on: { RESEND: null } } },
+    on: { NOTIFICATION: null },
+  }
+  t.is(targetsOf(patch({ states: { looking } })(electionMachine), 'looking', 'RECONFIGURED'), undefined)
+})
+
+test('refuse has typed replacements and uses for one event or three, and a replacement gets only ACKEPOCH', (t) => {
+  const { does } = named<LeaderContext, LeaderEvent>()
+  for (const change of [
+    provide<typeof leaderMachine>({ actions: { refuse: does<'ACKEPOCH'>((it) => it) } }),
+    provide<typeof leaderMachine>({
+      actions: { refuse: does<'ACKEPOCH' | 'FOLLOWERINFO' | 'OBSERVERINFO'>((it) => it) },
+    }),
+    patch<typeof leaderMachine>({ states: { broadcast: { on: { OBSERVERINFO: { actions: 'refuse' } } } } }),
+  ])
+    t.deepEqual(change(leaderMachine).root.on['FOLLOWERINFO']![0]!.actions, ['refuseNewerMembers'])
+})
+
+test('a typed replacement of adoptMembers applies to NEWER_MEMBERS, unless that has its own', (t) => {
+  const { does } = named<ServerContext, ServerEvent>()
+  const [narrow, wide] = [does<'ELECTED'>((it) => it), does<'ELECTED' | 'NEWER_MEMBERS'>((it) => it)]
+  for (const server of [
+    provide<typeof serverMachine>({ actions: { adoptMembers: wide } }),
+    provide<typeof serverMachine>({ actions: { adoptMembers: narrow, adoptNewerMembers: wide } }),
+  ]) {
+    const variant = defineVariant({
+      id: 'earlier',
+      title: 'earlier',
+      bounds: {},
+      forbidden: [],
+      machines: { server },
+    })
+    t.is<unknown, unknown>(varied(serverMachine, variant).implementations.actions['adoptNewerMembers'], wide)
+  }
+  const on = { NEWER_MEMBERS: { actions: 'adoptMembers' } } as const
+  t.notThrows(() => patch<typeof serverMachine>({ states: { looking: { on } } })(serverMachine))
 })
