@@ -3,18 +3,17 @@
  * quantifies over all epochs and zxids. The refinement mapping evaluates the same formulas over the active domain: the zxids in
  * use, and the epochs up to their latest. Both agree if each variable is range-restricted ("limited"), as in Datalog.
  */
-import { Epoch, type Formula, some, type AnyTerm, Zxid } from './logic.js'
+import { type AnySort, Config, Epoch, type Formula, Offer, some, type AnyTerm, Zxid } from './logic.js'
 import type { Protocol } from './protocol.js'
 
 type Quantification = Extract<Formula, { readonly is: 'all' | 'some' }>
 
-/** PROOF-61: the reason to refuse an axiom, if there is one. */
-export function refusedAxiom({ axioms }: Protocol): string | undefined {
-  // Each relation has an epoch or a zxid, so a formula without them reads no state.
-  const [name] =
-    Object.entries(axioms).find(([, { holds }]) =>
-      hasQuantifier(holds, (each) => variablesOf(each).some(isOrdered)),
-    ) ?? []
+/** PROOF-61: the reason to refuse an axiom, if there is one. @param fixed the relations that no step changes */
+export function refusedAxiom(
+  { axioms }: Protocol<AnySort>,
+  fixed: readonly string[] = [],
+): string | undefined {
+  const [name] = Object.entries(axioms).find(([, { holds }]) => !isAboutQuorums(holds, fixed)) ?? []
   return (
     name &&
     `the axiom ${name} is about the state, epochs or zxids. Axioms may describe only servers and quorums (PROOF-61); make it a lemma or a guard`
@@ -33,6 +32,19 @@ export function refusedStep({ steps }: Protocol): string | undefined {
         return `the ${name} of the step ${step} may depend on epochs or zxids that are not in use (PROOF-62); limit its variables by a fact, such as started(e) or history(E, z)`
   }
   return undefined
+}
+
+function isAboutQuorums(formula: Formula, fixed: readonly string[]): boolean {
+  const isStateless = (term: AnyTerm) => !isOrdered(term) && term.sort !== Offer && term.owner === undefined
+  if ('parts' in formula) return formula.parts.every((part) => isAboutQuorums(part, fixed))
+  if ('body' in formula) {
+    const variables = variablesOf(formula)
+    return variables.every(isStateless) && isAboutQuorums(formula.body(...variables), fixed)
+  }
+  // Versions are zxids. A comparison of them could limit the number of reconfigs.
+  const isAllowed =
+    formula.is === 'fact' ? fixed.includes(formula.relation) : formula.terms[0].sort !== Config
+  return isAllowed && formula.terms.every(isStateless)
 }
 
 const isOrdered = ({ sort }: AnyTerm): boolean => sort === Epoch || sort === Zxid

@@ -1,28 +1,35 @@
 /** PROOF-60: checks the names and sorts in a user's first-order formulas at run time, because their file is loaded without a type check. */
 import {
-  type Assignment,
-  Epoch,
-  EpochQuorum,
-  type Formula,
-  Server,
-  type Sort,
-  sorts,
+  type AnySort,
   type AnyTerm,
-  WriteQuorum,
+  type Assignment,
+  type Formula,
+  orderedSorts,
+  same,
+  Server,
+  sorts,
+  type Update,
+  zero,
   Zxid,
 } from './logic.js'
 
 /** The names that a formula may use. */
 export interface Vocabulary {
-  readonly relations: readonly { readonly id: string; readonly sorts: readonly Sort[] }[]
+  readonly relations: readonly { readonly id: string; readonly sorts: readonly AnySort[] }[]
+  /** Only a protocol with fields may name 0, or assign a relation as a whole. */
+  readonly fields?: readonly { readonly id: string; readonly owner: AnySort; readonly sort: AnySort }[]
   readonly terms: readonly AnyTerm[]
 }
 
-const signatures = {
-  same: sorts.map((sort) => [sort, sort]),
-  upTo: [Epoch, Zxid].map((sort) => [sort, sort]),
-  member: [EpochQuorum, WriteQuorum].map((sort) => [Server, sort]),
-}
+const listSorts = ({ relations }: Vocabulary): readonly AnySort[] => [
+  ...new Set([...sorts, ...relations.flatMap((each) => each.sorts)]),
+]
+
+const listSignatures = (used: readonly AnySort[]) => ({
+  same: used.map((sort) => [sort, sort]),
+  upTo: orderedSorts.filter((sort) => used.includes(sort)).map((sort) => [sort, sort]),
+  member: used.filter((sort) => sort.endsWith('Quorum')).map((sort) => [Server, sort]),
+})
 
 /** Throws an Error that describes the first mistake. */
 export function checkFormula(formula: Formula, known: Vocabulary): void {
@@ -38,15 +45,16 @@ export function checkFormula(formula: Formula, known: Vocabulary): void {
     case 'same':
     case 'upTo':
     case 'member':
-      return checkTerms(formula.is, formula.terms, signatures[formula.is], known)
+      return checkTerms(formula.is, formula.terms, listSignatures(listSorts(known))[formula.is], known)
     case 'not':
     case 'and':
     case 'or':
       return formula.parts.forEach((part) => checkFormula(part, known))
     case 'all':
     case 'some': {
-      if (!Array.isArray(formula.sorts) || !formula.sorts.every((sort) => sorts.includes(sort)))
-        throw new Error(`${formula.is} takes a list of the sorts ${sorts.join(', ')}`)
+      const used = listSorts(known)
+      if (!Array.isArray(formula.sorts) || !formula.sorts.every((sort) => used.includes(sort)))
+        throw new Error(`${formula.is} takes a list of the sorts ${used.join(', ')}`)
       const variables = formula.sorts.map(variableOf)
       return checkFormula(formula.body(...variables), { ...known, terms: [...known.terms, ...variables] })
     }
@@ -62,32 +70,46 @@ export function checkEffects(effects: readonly Assignment[], known: Vocabulary):
   const assigned = new Set<string>()
   for (const { relation, first, sort, each, holds } of effects) {
     if (assigned.has(relation)) throw new Error(`two effects assign ${relation}; join them in one assign`)
-    if (each !== undefined) throw new Error(`the effect on ${relation} must be made by add or assign`)
+    if (each !== undefined && known.fields === undefined)
+      throw new Error(`the effect on ${relation} must be made by add or assign`)
     assigned.add(relation)
     const last = variableOf(sort)
-    for (const formula of [{ is: 'fact', relation, terms: [...first, last] }, holds(last)])
-      checkFormula(formula, { ...known, terms: [...known.terms, last] })
+    const free = each === undefined ? [] : [variableOf(each)]
+    for (const formula of [{ is: 'fact', relation, terms: [...first, ...free, last] }, holds(last, free[0])])
+      checkFormula(formula, { ...known, terms: [...known.terms, ...free, last] })
   }
 }
 
-const variableOf = (sort: Sort): AnyTerm => ({ sort, name: 'a variable' })
+/** Throws an Error that describes the first mistake. */
+export function checkUpdates(updates: readonly Update[], known: Vocabulary): void {
+  for (const [at, { field, owner, value, when }] of updates.entries()) {
+    if (updates.slice(0, at).some((each) => each.field === field)) throw new Error(`two effects set ${field}`)
+    checkFormula(same({ name: field, sort: value.sort, owner }, value), known)
+    checkFormula(when, known)
+  }
+}
+
+export const variableOf = (sort: AnySort): AnyTerm => ({ sort, name: 'a variable' })
 
 function checkTerms(
   name: string,
   terms: readonly AnyTerm[],
-  allowed: readonly (readonly Sort[])[],
+  allowed: readonly (readonly AnySort[])[],
   known: Vocabulary,
 ): void {
   const found = terms.map((term) => term?.sort ?? typeof term).join(', ')
   const expected = allowed.map((each) => each.join(', '))
   if (!expected.includes(found))
     throw new Error(`${name} takes (${expected.join(') or (')}), found (${found})`)
-  for (const term of terms)
-    if ('epochOf' in term) checkTerms('epochOf', [term.epochOf!], [[Zxid]], known)
-    else if (
-      term.owner ||
-      term.isZero ||
-      !known.terms.some((each) => each.name === term.name && each.sort === term.sort)
-    )
-      throw new Error(`${term.name} is no parameter here; bind it with all or some`)
+  for (const term of terms) checkTerm(term, known)
+}
+
+function checkTerm(term: AnyTerm, known: Vocabulary): void {
+  const { name, sort, owner, isZero } = term
+  if ('epochOf' in term) return checkTerms('epochOf', [term.epochOf!], [[Zxid]], known)
+  const field = known.fields?.find((each) => each.id === name && each.sort === sort)
+  if (owner && field) return checkTerms(name, [owner], [[field.owner]], known)
+  const named = isZero ? (known.fields ? orderedSorts.map(zero) : []) : known.terms
+  if (owner || !named.some((each) => each.name === name && each.sort === sort))
+    throw new Error(`${name} is no parameter here; bind it with all or some`)
 }

@@ -14,6 +14,7 @@ import {
   zero,
 } from '../../../spec/proof/logic.js'
 import type { Statement, Step } from '../../../spec/proof/protocol.js'
+import { checkArgument } from './check-argument.js'
 import { affects, nothingHolds, type Obligation } from './obligations.js'
 
 type StatementsByName = Readonly<Record<string, Statement>>
@@ -22,8 +23,9 @@ type Question = Pick<Obligation<AnySort>, 'premises' | 'goal' | 'constants'>
 /** It keeps the names apart from those of the proof for fixed members. */
 export const changingPrefix = 'changing-'
 
-/** Throws an Error for a premise that is not proved before its use. */
+/** Throws an Error for a malformed argument, and for a premise that is not proved before its use. */
 export function arguedObligations(argument: Argument): readonly Obligation<AnySort>[] {
+  checkArgument(argument)
   const { axioms, lemmas, consequences, steps, guarantees } = argument
   const known = { ...axioms, ...lemmas, ...consequences }
   return [

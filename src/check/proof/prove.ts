@@ -1,10 +1,12 @@
 /** The core of `zoospec prove`: checks an inductive invariant with an SMT solver. A proof needs `unsat` for all obligations, and no vacuity. */
 import type { Argument } from '../../../spec/proof/argument.js'
+import { changingZab } from '../../../spec/proof/changing-proof.js'
 import type { AnySort } from '../../../spec/proof/logic.js'
 import type { Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { arguedObligations } from './argued-obligations.js'
 import { findFlawInExample } from './changing-example.js'
+import { checkCompleteness } from './check-argument.js'
 import { contradictionIn } from './example-run.js'
 import { type Obligation, obligationsOf } from './obligations.js'
 import { formatSmallState, smallCounterexample } from './small-state.js'
@@ -40,6 +42,7 @@ export async function prove(
   onProgress: (done: number, all: number) => void = () => {},
   changing?: Argument,
 ): Promise<Proof> {
+  if (changing) checkCompleteness(changing)
   const argued = changing
     ? arguedObligations(changing).map((each) => () => decide(changing, each, solver))
     : []
@@ -61,7 +64,7 @@ export async function prove(
   const [first] = Object.values(failuresByIndex)
   if (first !== undefined) return first
   const found = contradictionIn(protocol) ?? (changing && findFlawInExample(changing))
-  const hasOwnAxioms = Object.entries(protocol.axioms).some(([name, axiom]) => axiom !== zab.axioms[name])
+  const hasOwnAxioms = addsAxioms(protocol, zab) || addsAxioms(changing ?? changingZab, changingZab)
   return found === undefined
     ? {
         verdict: 'proved',
@@ -71,6 +74,9 @@ export async function prove(
       }
     : { verdict: 'vacuous', found }
 }
+
+const addsAxioms = ({ axioms }: Protocol<AnySort>, spec: Protocol<AnySort>): boolean =>
+  Object.entries(axioms).some(([name, axiom]) => axiom !== spec.axioms[name])
 
 /** Undefined if the obligation holds. */
 export const discharge = (
