@@ -33,7 +33,7 @@ export const syntax = defineSyntax({
   usage:
     'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
-The suite works below a znode of its own and deletes it at the end.
+The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
 Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
   positional: { max: 1 },
   flags: {

@@ -28,7 +28,6 @@ import type { TargetServers } from './target/target-servers.js'
 import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { WriteGuard } from './write-guard.js'
 import { Details } from './oracle/details.js'
-import { defaultMaxBuffer } from '../../core/wire/index.js'
 import type { VariantSpec } from './oracle/variant-spec.js'
 
 /** The suite's own connections and znodes on a target. */
@@ -55,6 +54,8 @@ interface RoundSetup extends Round {
   readonly target: Target
   readonly parts: SuiteParts
   readonly options: VisitOptions
+  /** The longest frame that the case may send. */
+  readonly maxBuffer: number
 }
 
 export interface RoundResult {
@@ -212,7 +213,7 @@ export class CaseRound {
       isEnsemble: addresses.length > 1,
       canResume: !target.missing.has('resumption') && !target.faulty.has('resumption'),
       closesSilently: target.closesSilently === true,
-      maxBuffer: options.configured?.maxBuffer ?? defaultMaxBuffer,
+      maxBuffer: this.setup.maxBuffer,
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(this.numberOf) ?? servers.all),
       configure: (lines) => servers.configure(lines),

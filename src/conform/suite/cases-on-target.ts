@@ -7,9 +7,20 @@ import { Barrier } from './combinations/barrier.js'
 import { findSkipReason } from './target/skip-reason.js'
 import { notReached } from './oracle/deviation.js'
 import { UnusableTarget } from '../io/unusable-target.js'
-import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
+import { defaultMaxBuffer } from '../../core/wire/index.js'
+import { fitCase } from './fit-case.js'
+import { acceptsPing, FrameLimit } from './target/frame-limit.js'
+import { hasLocalSessions } from './target/probe.js'
 import { cannotStart, causedOutage, metOutage } from './outage-results.js'
-import { findingsOf, interrupted, joinFindings, ranToEnd, type Result, skipped } from './result.js'
+import {
+  exceedsLimit,
+  findingsOf,
+  interrupted,
+  joinFindings,
+  ranToEnd,
+  type Result,
+  skipped,
+} from './result.js'
 import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
 import { linesFor, setsInterval } from './target/case-settings.js'
@@ -30,12 +41,19 @@ export class CasesOnTarget {
   /** Whether the servers obey the short reaping interval that the suite configures; undefined until a case needs it. */
   private reapsOften: boolean | undefined
   private hasLocalSessions: boolean | undefined
+  private readonly frameLimit: FrameLimit
 
   constructor(
     private readonly target: Target,
     private readonly parts: SuiteParts,
     private readonly options: VisitOptions,
-  ) {}
+  ) {
+    this.frameLimit = new FrameLimit(
+      target,
+      parts.suiteRoot.root,
+      options.replyTimeout ?? defaultReplyTimeout,
+    )
+  }
 
   /**
    * `outages` runs the case, and reports a `failure` if the server went down. `value` is missing if the case never got a result.
@@ -123,7 +141,7 @@ export class CasesOnTarget {
     const { replyTimeout = defaultReplyTimeout, configured } = this.options
     const needsLimit =
       each.kind === 'bytes' && each.exchange('').forLimit !== undefined && configured?.maxBuffer === undefined
-    if (needsLimit && (await acceptsLongFrames(address, replyTimeout)))
+    if (needsLimit && (await acceptsPing(address, defaultMaxBuffer + 1, replyTimeout)))
       return {
         result: skipped(
           each,
@@ -144,7 +162,7 @@ export class CasesOnTarget {
       const isLast = first === rounds - 1
       const { result, isClean } = await this.runRound(each, { first, isLast })
       seconds += result.seconds
-      unchecked.push(...(result.unchecked ?? []))
+      unchecked.push(...(result.unchecked ?? []).filter((text) => !unchecked.includes(text)))
       if (result.outcome === 'broken') failures.push(...findingsOf(result))
       if (!isLast && isClean && ranToEnd(result)) continue
       const all = failures.length > 0 ? joinFindings(failures) : result
@@ -187,8 +205,15 @@ export class CasesOnTarget {
   private async runRound(each: Case, round: Round, tries = 5): Promise<Attempt> {
     const { target, parts, options } = this
     await parts.servers.runWith(linesFor(each, options)) // a failed try has renewed them
+    const { fitted, maxBuffer, isShrunk } = await fitCase(
+      each,
+      `${parts.suiteRoot.root}/999999`,
+      (wanted) => options.configured?.maxBuffer ?? this.frameLimit.findUpTo(wanted),
+    )
+    const limit = `the server's jute.maxbuffer of ${maxBuffer} bytes`
+    if (fitted === undefined) return { result: skipped(each, `${exceedsLimit} ${limit}`), isClean: true }
     const began = performance.now()
-    const current = await CaseRound.prepare(each, { ...round, target, parts, options })
+    const current = await CaseRound.prepare(fitted, { ...round, target, parts, options, maxBuffer })
     this.running.add(current)
     const outcome = await current.run().finally(() => this.running.delete(current))
     const { ended, isClean } = await current.cleanUp(outcome)
@@ -196,7 +221,9 @@ export class CasesOnTarget {
     // If the target no longer answers, a repetition would only lose the result.
     if (isDoubtful(outcome) && isClean && tries > 1 && round.batch === undefined && !this.isStopped)
       return this.runRound(each, round, tries - 1)
-    return { ...current.judge(outcome, ended, (performance.now() - began) / 1000), isClean }
+    const { result, ...judged } = current.judge(outcome, ended, (performance.now() - began) / 1000)
+    const unchecked = [...(result.unchecked ?? []), `its full size, which exceeds ${limit}`]
+    return { ...judged, result: isShrunk ? { ...result, case: each, unchecked } : result, isClean }
   }
 }
 

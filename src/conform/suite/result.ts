@@ -86,6 +86,9 @@ export const lackedFeatures = ({ why }: Pick<Result, 'why'>): readonly string[] 
 /** Why destructive cases are skipped. */
 export const mayHarm = 'the server may be harmed (use --destructive)'
 
+/** The beginning of the reason for a case that doesn't fit the server's limit. */
+export const exceedsLimit = 'the case is too large for'
+
 /** Why a case is skipped whose request could change a foreign znode. */
 export const writesOutside = "a request could change znodes that aren't the suite's (use --destructive)"
 

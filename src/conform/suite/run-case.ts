@@ -361,6 +361,7 @@ export class CaseRun {
       placed(path, this.options.root),
       this.clients.latest(client)!,
       this.clients.latest(reader)!,
+      this.options.maxBuffer,
     )
   }
 

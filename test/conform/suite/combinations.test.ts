@@ -136,7 +136,7 @@ test.serial('WIRE-16: the longest frame has exactly the length of the limit', as
     })
     return results.map(({ deviation }) => deviation?.rule)
   }
-  t.deepEqual(await run({}), ['WIRE-16', 'WIRE-16'])
+  t.deepEqual(await run({}), [undefined, undefined])
   t.deepEqual(await run({ maxBuffer: limit + 1 }), ['WIRE-16', undefined])
 })
 

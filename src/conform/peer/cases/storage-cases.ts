@@ -5,12 +5,14 @@ import { makeZxid } from '../../../core/tree/zxid.js'
 import type { MultiTxnPart, Transaction } from '../../../core/tree/txn.js'
 import { type FileKind, sorted } from '../../../server/storage/names.js'
 import { DeviationError } from '../../suite/oracle/deviation.js'
+import { exceedsLimit } from '../../suite/result.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { expectHistory } from '../../suite/storage/expect-history.js'
 import { usualSeed } from '../../suite/storage/file-cases.js'
 import { generateHistory, type HistoryOptions } from '../../suite/storage/history.js'
 import { rolling } from '../../suite/storage/settings.js'
 import { fuzzySnapshot, snapshotStream } from '../../suite/storage/snapshots.js'
+import { acceptsRead } from '../../suite/target/frame-limit.js'
 import { dropLeader } from '../electing.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { peerCases } from '../peer-case.js'
@@ -81,6 +83,9 @@ function skipUnless(isReady: boolean, stage: Stage, missing: string): void {
     throw new SkippedCase(`with ${rolling[0]}, the server wrote ${missing} in time`)
 }
 
+/** An upper bound, in bytes. */
+const longMultiLength = 550_000
+
 /** A multi with the zxid of `first`. Between its two creations it sets data so often that a whole snapshot can be written meanwhile. */
 function longMulti(first: Transaction, last: Transaction): Transaction {
   const path = `/${nameOfWrite(first.header.zxid)}`
@@ -90,6 +95,16 @@ function longMulti(first: Transaction, last: Transaction): Transaction {
   )
   const txns = [first.txn, ...changes, last.txn] as readonly MultiTxnPart[]
   return { header: { ...first.header, type: OpCode.multi }, txn: { op: 'multi', txns } }
+}
+
+/** BROADCAST-91b: whether a server may refuse {@link longMulti}, since it also refuses a client's frame of that length. */
+async function hasLowLimit(stage: Stage): Promise<boolean> {
+  await restart(stage, 'SERVICE-21')
+  const leader = await followLeader(stage, 2)
+  leader.answerSessions(makeZxid(2, 0))
+  const client = await stage.client()
+  const read = { op: 'exists', path: '/absent' } as const
+  return client !== undefined && !(await acceptsRead(client, read, longMultiLength, stage.replyTimeout))
 }
 
 /** A leader of epoch 2 truncates the log. Only the remaining writes are served, also after a restart. */
@@ -172,7 +187,11 @@ const withManyLogs = peerCases(
       async (stage) => {
         const learner = await followLeader(stage, 1, writes(1, 1, 2))
         const [first, last] = [write(1, 3), write(1, 99)]
-        await logProposals(learner, [longMulti(first, last)])
+        await logProposals(learner, [longMulti(first, last)]).catch(async (error: unknown) => {
+          if (await hasLowLimit(stage).catch(() => false))
+            throw new SkippedCase(`${exceedsLimit} the server's jute.maxbuffer`)
+          throw error
+        })
         learner.commit(first)
         await stage.pause(20)
         // This number of proposals triggers a snapshot.

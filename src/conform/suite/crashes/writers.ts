@@ -27,6 +27,13 @@ const noQuorumTime = 3000
 
 type PendingWrite = Omit<SentWrite, 'reply'> & { readonly reply: Promise<Reply | undefined> }
 
+/** The writes of one client, if it sends as many as it may before each crash. */
+export function listAllWrites({ writes, after }: Crashes): readonly string[] {
+  const all: string[] = []
+  for (let nth = 1; all.length < after.length * (maxWrites + 2 * burst); nth++) all.push(...writes('a', nth))
+  return all
+}
+
 export class Writers {
   /** How many lists of writes a client has sent, by its name. */
   private readonly counts = new Map<string, number>()

@@ -5,7 +5,7 @@ import { parseCases } from '../case-file.js'
 import { pendingWrites } from './pending-writes.js'
 import { acrossRestarts, restarts } from './restarts.js'
 import { sharedWatches } from './shared-watches.js'
-import { sizeCases } from './sizes.js'
+import { listSizeCases } from './sizes.js'
 
 /** The combinations have no quotas, and no long bursts of writes. */
 const pendingSeeds = [2, 4, 6, 8, 10, 12]
@@ -28,11 +28,21 @@ function pendingCase(nth: number): Case {
   )
 }
 
+/** A smaller case would show nothing that the other cases don't. */
+const minShare = 0.005
+
+/** A case of sizes with a share of its counts. Undefined for any other case. */
+export function shrinkCase(each: Case, share: number): Case | undefined {
+  const lines = listSizeCases((count) => Math.ceil(share * count))[each.name]
+  if (lines === undefined || share < minShare) return undefined
+  return { ...each, steps: parseLines(each.name, 'sizes.ts', lines)[0]!.steps }
+}
+
 /** They have 20,000 requests, so they are parsed only once. */
 let parsedSizes: readonly Case[] | undefined
 
 export const generatedCases = (): readonly Case[] => [
-  ...(parsedSizes ??= Object.entries(sizeCases).flatMap(([heading, lines]) =>
+  ...(parsedSizes ??= Object.entries(listSizeCases()).flatMap(([heading, lines]) =>
     parseLines(heading, 'sizes.ts', lines),
   )),
   ...[1, 2, 3, 4].map((nth) =>

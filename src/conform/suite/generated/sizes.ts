@@ -5,49 +5,58 @@ export const maxPendingRequests = 250
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1)
 
+/** The number of requests in each step. */
+const splitIntoSteps = (count: number): readonly number[] =>
+  numbers(Math.ceil(count / maxPendingRequests)).map((_, at) =>
+    Math.min(maxPendingRequests, count - at * maxPendingRequests),
+  )
+
 /** The steps that send a request for `count` names, which replace `NAME`. */
 const repeat = (count: number, line: string): readonly string[] =>
-  numbers(count / maxPendingRequests).map((step) =>
-    line.replace('NAME', `${step}-{1..${maxPendingRequests}}`),
-  )
+  splitIntoSteps(count).map((size, at) => line.replace('NAME', `${at + 1}-{1..${size}}`))
 
 /** The paths that {@link repeat} names, as a list of `setWatches`. */
 const listPaths = (count: number, prefix: string): string =>
-  numbers(count / maxPendingRequests)
-    .flatMap((step) => numbers(maxPendingRequests).map((nth) => `${prefix}${step}-${nth}`))
+  splitIntoSteps(count)
+    .flatMap((size, at) => numbers(size).map((nth) => `${prefix}${at + 1}-${nth}`))
     .join()
 
 const pathOfDepth = (depth: number): string => '/a-folder-of-an-application'.repeat(depth)
 
-/** The lines of each case, by its heading. No list takes more than an eighth of the default `jute.maxbuffer`. */
-export const sizeCases: Readonly<Record<string, readonly string[]>> = {
+/**
+ * The lines of each case, by its heading. No list takes more than an eighth of the default `jute.maxbuffer`.
+ * @param fit reduces a count for a lower limit. A list that is only in a reply needs none (WIRE-16a)
+ */
+export const listSizeCases = (
+  fit = (count: number) => count,
+): Readonly<Record<string, readonly string[]>> => ({
   'TREE-74, TREE-42: a znode lists 5,000 sequential children': [
     ...repeat(5000, 'a: create /iNAME- mode=persistentSequential'),
     'a: getChildren /',
     'a: getChildren2 /',
   ],
   'TREE-85, SERVICE-57: a closed session loses 2,500 ephemerals, and each fires its watch': [
-    ...repeat(2500, 'a: create /NAME mode=ephemeral'),
-    ...repeat(2500, 'b: exists /NAME watch'),
+    ...repeat(fit(2500), 'a: create /NAME mode=ephemeral'),
+    ...repeat(fit(2500), 'b: exists /NAME watch'),
     'a: closeSession',
     'b: getChildren2 /',
   ],
   'TREE-85, SERVICE-56: an expired session loses 2,500 ephemerals': [
-    ...repeat(2500, 'a: create /NAME mode=ephemeral'),
+    ...repeat(fit(2500), 'a: create /NAME mode=ephemeral'),
     'a: connect session=a timeout=1',
     'expire a',
     'b: getChildren2 /',
   ],
   'WATCHER-60, SERVICE-43: setWatches restores 2,500 watches of each kind, or reports what they missed': [
-    `b: setWatches exist=${listPaths(2500, '/')}`,
-    ...repeat(2500, 'a: create /NAME'),
-    `b: setWatches data=${listPaths(2500, '/')}`,
-    `c: setWatches child=${listPaths(2500, '/')}`,
-    ...repeat(2500, 'a: delete /NAME'),
-    `b: setWatches data=${listPaths(2500, '/')}`,
+    `b: setWatches exist=${listPaths(fit(2500), '/')}`,
+    ...repeat(fit(2500), 'a: create /NAME'),
+    `b: setWatches data=${listPaths(fit(2500), '/')}`,
+    `c: setWatches child=${listPaths(fit(2500), '/')}`,
+    ...repeat(fit(2500), 'a: delete /NAME'),
+    `b: setWatches data=${listPaths(fit(2500), '/')}`,
   ],
   'TREE-80: a multi has 500 parts': [
-    `a: multi ${numbers(500)
+    `a: multi ${numbers(fit(500))
       .map((nth) => `create /${nth}`)
       .join('; ')}`,
     'a: getChildren2 /',
@@ -60,8 +69,8 @@ export const sizeCases: Readonly<Record<string, readonly string[]>> = {
   ],
   'TREE-41, WATCHER-34: a path has 40 names and 1,000 characters': [
     'b: addWatch / mode=persistentRecursive',
-    ...numbers(40).map((depth) => `a: create ${pathOfDepth(depth)}`),
-    `a: create /${'long-name-'.repeat(30)}`,
+    ...numbers(fit(40)).map((depth) => `a: create ${pathOfDepth(depth)}`),
+    `a: create /${'long-name-'.repeat(fit(30))}`,
     'a: getChildren /',
   ],
-}
+})

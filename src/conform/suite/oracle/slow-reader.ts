@@ -8,7 +8,8 @@ import { DeviationError } from './deviation.js'
 import { isExpired } from './ended-sessions.js'
 
 /** The replies have 16 MB in all. That is more than the buffers of two sockets hold, and little for a server. */
-const data = Buffer.alloc(64_000)
+export const slowDataLength = 64_000
+const data = Buffer.alloc(slowDataLength)
 const replies = 250
 /** How often the client reads while it is slow. Each time it takes about one reply. */
 const slowReads = 40

@@ -4,18 +4,26 @@
  */
 import { ErrorCode, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'
+import { measureFrame } from '../fill-frame.js'
 import { DeviationError } from './deviation.js'
 
 /** On one machine, about one round in ten shows a `sync` that skips the leader. */
 const rounds = 100
 /** Writes that are sent at once. The proposals of the later ones delay the commits of the earlier ones. */
 const burst = 16
-const data = Buffer.alloc(8192)
+export const raceDataLength = 8192
 
 /** The writer changes a znode. After each reply, the reader must find that version or a later one by `sync` and `exists`. */
-export async function raceSync(path: string, writer: CaseClient, reader: CaseClient): Promise<void> {
+export async function raceSync(
+  path: string,
+  writer: CaseClient,
+  reader: CaseClient,
+  maxBuffer: number,
+): Promise<void> {
+  const empty = { op: 'setData', path, data: null, version: -1 } as const
+  const data = Buffer.alloc(Math.min(raceDataLength, maxBuffer - measureFrame(empty)))
   const writeAndRead = async (): Promise<void> => {
-    const written = versionIn(await ask(writer, { op: 'setData', path, data, version: -1 }))
+    const written = versionIn(await ask(writer, { ...empty, data }))
     const [, found] = await Promise.all([
       ask(reader, { op: 'sync', path }),
       ask(reader, { op: 'exists', path, watch: false }),

@@ -20,6 +20,7 @@ import {
   suites,
   titleOf,
   writesOutside,
+  exceedsLimit,
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
@@ -161,6 +162,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   const failures = earlier.flatMap(failuresOf)
   // Earlier releases ran these cases without --destructive.
   if (why === writesOutside || wasUnguarded(result, edition)) return undefined
+  // Earlier releases ignored the server's limit.
+  if (why?.startsWith(exceedsLimit) === true) return undefined
   if (outcome === 'skipped') {
     const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
     // A skip that the suite has introduced since the baseline is no regression. The exception is a client that passed then,

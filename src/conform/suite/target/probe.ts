@@ -9,9 +9,6 @@ import { UnusableTarget } from '../../io/unusable-target.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { allowsHarm, type VisitOptions } from '../visit-options.js'
 import type { SessionIds } from '../oracle/session-ids.js'
-import { exchange } from '../../io/exchange.js'
-import { defaultMaxBuffer } from '../../../core/wire/index.js'
-import { hello, int } from '../bytes/by-hand.js'
 import type { StatedSettings } from './configured.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
 import { withLimit } from '../with-limit.js'
@@ -174,17 +171,6 @@ export async function countAcceptedConnections(
   const accepted = tried.filter((client) => client !== undefined).filter(({ isClosed }) => !isClosed)
   await Promise.all(accepted.map(disconnect))
   return accepted.length === wanted ? Infinity : Math.max(1, accepted.length)
-}
-
-/**
- * WIRE-16: tests whether a target accepts longer frames than the default (`jute.maxbuffer`).
- * A valid `ping` that is one byte longer than the default limit.
- */
-export async function acceptsLongFrames(address: Address, replyTimeout: number): Promise<boolean> {
-  const length = defaultMaxBuffer + 1
-  const then = [int(length), int(-2), int(11), Buffer.alloc(length - 8)]
-  const { frames } = await exchange(address, [hello()], 2, { then, replyTimeout })
-  return frames.length === 2
 }
 
 /** SESSION-92: tests whether a new session is local, which another server then refuses. */
