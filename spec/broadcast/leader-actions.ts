@@ -32,9 +32,10 @@ import {
   mayBeAhead,
   mayCommit,
   sentVersion,
+  withFirstVersion,
   wouldSkipMembers,
 } from './leader-members.js'
-import { proposedBy, see, seenBy, seeFirst } from './members.js'
+import { proposedBy, see, seenBy } from './members.js'
 import { append, applyAll, fastForward, flush, saveSnapshot } from './store.js'
 import { choose } from './synchronize.js'
 import type { LeaderPacket, Txn } from './broadcast-types.js'
@@ -88,17 +89,13 @@ function offer(leader: LeaderContext, sid: Sid): LeaderContext {
   return send(advance(leader, sid, 'OFFER'), sid, { type: 'LEADERINFO', epoch: leader.epoch })
 }
 
-/**
- * The leader accepts its own epoch, and offers it to the connected learners. `seeFirst` gives a configuration without a
- * version the version (epoch, 0).
- */
+/** The leader accepts its own epoch, and offers it to the connected learners. */
 export const offerEpoch = (leader: LeaderContext): LeaderContext =>
   leader.learners
     .filter(({ stage }) => stage === 'informed')
     .reduce<LeaderContext>((offering, { sid }) => offer(offering, sid), {
       ...leader,
       accepted: [leader.sid],
-      ensemble: seeFirst(leader.ensemble, makeZxid(leader.epoch, 0)),
     })
 
 export const isOffered = (leader: LeaderContext, { from }: { readonly from: Sid }): boolean =>
@@ -196,8 +193,9 @@ const isUncommitted = ({ outstanding }: LeaderContext, packet: LeaderPacket): bo
   packet.type === 'PROPOSAL' && outstanding.some(({ txn }) => txn.zxid === packet.txn.zxid)
 
 /** The NEWLEADER packet. If reconfiguration is enabled, it carries the leader's newest configuration (RECONFIGURATION-40). */
-export function newLeader({ epoch, ensemble }: LeaderContext): LeaderPacket {
-  const members = seenBy(ensemble)
+export function newLeader(leader: LeaderContext): LeaderPacket {
+  const { epoch } = leader
+  const members = seenBy(withFirstVersion(leader))
   return members === undefined ? { type: 'NEWLEADER', epoch } : { type: 'NEWLEADER', epoch, members }
 }
 
@@ -247,7 +245,7 @@ export const establish = (leader: LeaderContext): LeaderContext => {
     { ...established, database: { ...leader.database, lastProcessed: zxid } },
     { type: 'established', epoch: leader.epoch, leader: leader.sid, history },
   )
-  return activateMembers(noted, leader.ensemble.pending, leader.synced)
+  return activateMembers(noted, withFirstVersion(leader).pending, leader.synced)
 }
 
 /** Sends UPTODATE, then any held-back packets, to the learners that have acknowledged NEWLEADER. */

@@ -17,9 +17,11 @@ import {
   isChanging,
   isVoter,
   missesReconfig,
+  seeFirst,
+  seenBy,
 } from './members.js'
 import type { Configuration, Ensemble, Members, Voters } from './broadcast-types.js'
-import { counterOf, type Sid } from './zxid.js'
+import { counterOf, makeZxid, type Sid } from './zxid.js'
 
 /**
  * RECONFIGURATION-21: the old voters, to store with a proposal that is made while a configuration is pending. The proposal
@@ -69,11 +71,18 @@ export function wouldSkipMembers(leader: LeaderContext, { to }: On<'SYNCHRONIZED
   )
 }
 
+/**
+ * BROADCAST-101: the leader's configurations as NEWLEADER announces them. It stores the version (epoch, 0) only when it is
+ * established. If its discovery failed, that version could outrank the reconfigs of an earlier epoch.
+ */
+export const withFirstVersion = ({ ensemble, epoch }: LeaderContext): Ensemble =>
+  seeFirst(ensemble, makeZxid(epoch, 0))
+
 /** The version of the configuration that NEWLEADER carries, to store with the learner in place of its own. */
-export const sentVersion = ({ ensemble }: LeaderContext): Pick<Learner, 'configVersion' | 'sentVersion'> =>
-  ensemble.version === undefined
-    ? {}
-    : { configVersion: 0, sentVersion: ensemble.pending?.version ?? ensemble.version }
+export function sentVersion(leader: LeaderContext): Pick<Learner, 'configVersion' | 'sentVersion'> {
+  const sent = seenBy(withFirstVersion(leader))
+  return sent === undefined ? {} : { configVersion: 0, sentVersion: sent.version }
+}
 
 /**
  * RECONFIGURATION-40: whether the configuration in a learner's NEWLEADER is active at the leader. UPTODATE waits for that.

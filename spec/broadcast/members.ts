@@ -24,9 +24,11 @@ export const willVote = (ensemble: Ensemble, sid: Sid): boolean =>
 export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
   willVote(ensemble, sid) && !isVoter(ensemble, sid)
 
-/** RECONFIGURATION-46: whether a server with this active version has missed a reconfig. Versions with counter 0 come from none. */
-export const missesReconfig = (known: Zxid, { version = 0 }: Ensemble): boolean =>
-  known < version && counterOf(version) !== 0
+/** The reconfig that has made a version, or 0: the versions 0 and (epoch, 0) all name the first configuration (BROADCAST-101). */
+export const reconfigOf = (version: Zxid): Zxid => (counterOf(version) === 0 ? 0 : version)
+
+/** RECONFIGURATION-46: whether a server with this active version has missed a reconfig. */
+export const missesReconfig = (known: Zxid, { version = 0 }: Ensemble): boolean => known < reconfigOf(version)
 
 /** The members that a transaction proposes; undefined for any other write. */
 export const proposedBy = ({ zxid, members }: Txn): Configuration | undefined =>

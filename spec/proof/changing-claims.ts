@@ -16,6 +16,15 @@ const isLatestEpoch: Claim = {
   by: ['epochsRise', 'servers'],
 }
 
+const knowsBeginning: Claim = {
+  rule,
+  says: 'N knows the configurations with which the epoch of Z began, except forgotten ones',
+  holds: all([Config], (c) =>
+    implies(s.startKnows(epochOf(Z), c), or(s.knows(N, c), s.forgotten(epochOf(Z), c))),
+  ),
+  by: ['logsClaimConfigs'],
+}
+
 const proposing: Claims = {
   isLate: {
     rule,
@@ -89,15 +98,9 @@ export const claims: Readonly<Record<string, Claims>> = {
       ),
       by: ['histories', 'disksMatch'],
     },
-    knowsBeginning: {
-      rule,
-      says: 'N knows the configurations with which the epoch of Z began, except forgotten ones',
-      holds: all([Config], (c) =>
-        implies(s.startKnows(epochOf(Z), c), or(s.knows(N, c), s.forgotten(epochOf(Z), c))),
-      ),
-      by: ['logsClaimConfigs'],
-    },
+    knowsBeginning,
   },
+  recoverOpening: { knowsBeginning: { ...knowsBeginning, by: ['forgetting'] } },
   acknowledge: {
     isAcceptedItem: {
       rule,

@@ -4,6 +4,7 @@
  */
 import type { Voters } from '../broadcast/broadcast-types.js'
 import { quorumsOf } from '../broadcast/ensemble-quorums.js'
+import { reconfigOf } from '../broadcast/members.js'
 import { counterOf, epochOf, formatZxid, makeZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { changingZab } from './changing-proof.js'
 import { ghosts } from './changing-state.js'
@@ -43,7 +44,9 @@ export function changingRefinement(servers: readonly Sid[], first: Voters): Refi
         if (next instanceof Departure) return next
         run.state = next
       }
-      const server = { ...observed, active: configOf(observed.active), seen: configOf(observed.seen) }
+      const outranking = findOutranking(run, sid, observed)
+      if (outranking !== undefined) return outranking
+      const server = { ...observed, active: reconfigOf(observed.active), seen: reconfigOf(observed.seen) }
       for (const part of parts) {
         const departure = part(run, sid, server)
         if (departure !== undefined) return departure
@@ -65,8 +68,16 @@ const steps = Object.fromEntries(
   ]),
 )
 
-/** PROOF-130: the versions 0 and (epoch, 0) all name the first configuration (BROADCAST-101). */
-const configOf = (version: Zxid): number => (counterOf(version) === 0 ? 0 : version)
+/** PROOF-130: servers compare versions, so `reconfigOf` must keep their order. */
+function findOutranking(run: Run, sid: Sid, { active, seen }: ObservedMember): Departure | undefined {
+  const first = [seen, active].find((version) => reconfigOf(version) === 0) ?? 0
+  const reconfig = run.facts('item').find((Z) => Z > 0 && Z < first && run.value('newConfig', Z) === Z)
+  if (reconfig === undefined) return undefined
+  return new Departure(
+    `server ${sid} has the first configuration as version ${formatZxid(first)}, which outranks the reconfig ${formatZxid(reconfig)} (PROOF-130)`,
+  )
+}
+
 /** A server offers an epoch at most once, so the pair names the offer. */
 const offerOf = (leader: Sid, epoch: number): number => makeZxid(epoch, leader)
 
@@ -186,9 +197,11 @@ const writes: Part = (run, N, { acceptedEpoch: E, disk }) => {
   )
 }
 
-const epochs: Part = (run, N, { currentEpoch: E, disk }) => {
+const epochs: Part = (run, N, { acceptedEpoch, currentEpoch: E, disk }) => {
   const Z = disk.at(-1) ?? 0
   if (E === run.value('current', N) || (epochOf(Z) === E && run.tries('recoverEpoch', { N, Z })))
+    return undefined
+  if (E < acceptedEpoch && run.tries('recoverOpening', { N, E: acceptedEpoch, Z: makeZxid(E, 0) }))
     return undefined
   return run.takes('writeCurrentEpoch', { N, E })
 }

@@ -55,6 +55,15 @@ const knowing = (neededBy: string) => ({
     neededBy,
   },
 })
+const synchronized = {
+  isInEpoch: { ...isInEpoch, neededBy: 'servers' },
+  ...knowing('epochsClaimConfigs'),
+  hasBeginning: {
+    says: 'N has the writes with which E began on disk',
+    holds: all([Zxid], (z) => implies(s.inherited(E, z), s.disk(N, z))),
+    neededBy: 'epochsClaimHistory',
+  },
+}
 
 export const storing: Readonly<Record<string, Step<AnySort>>> = {
   see: {
@@ -162,15 +171,7 @@ export const storing: Readonly<Record<string, Step<AnySort>>> = {
     says: 'N writes E as its currentEpoch',
     abstracts: ['BROADCAST-30', 'BROADCAST-47'],
     parameters: [N, E],
-    guards: {
-      isInEpoch: { ...isInEpoch, neededBy: 'servers' },
-      ...knowing('epochsClaimConfigs'),
-      hasBeginning: {
-        says: 'N has the writes with which E began on disk',
-        holds: all([Zxid], (z) => implies(s.inherited(E, z), s.disk(N, z))),
-        neededBy: 'epochsClaimHistory',
-      },
-    },
+    guards: synchronized,
     effects: [],
     updates: [set(s.current, N, E)],
   },
@@ -185,6 +186,24 @@ export const storing: Readonly<Record<string, Step<AnySort>>> = {
       isLater: {
         says: 'the currentEpoch of N rises',
         holds: before(s.current(N), epochOf(Z)),
+        neededBy: 'acksStay',
+      },
+    },
+    effects: [],
+    updates: [set(s.current, N, epochOf(Z))],
+  },
+
+  // A snapshot's zxid can be the opening of an epoch without writes, which `disk` doesn't record.
+  recoverOpening: {
+    rule: 'PROOF-88',
+    says: 'N, in E, takes its currentEpoch from the opening Z',
+    abstracts: ['BROADCAST-14'],
+    parameters: [N, E, Z],
+    guards: {
+      ...synchronized,
+      isBetween: {
+        says: 'the epoch of Z has ended discovery, and lies between the currentEpoch of N and E',
+        holds: and(s.started(epochOf(Z)), upTo(s.current(N), epochOf(Z)), upTo(epochOf(Z), E)),
         neededBy: 'acksStay',
       },
     },

@@ -1,9 +1,9 @@
 /** The safety invariants of dynamic reconfiguration, which `changing-network.ts` adds to the ensemble's. "Members" are a configuration. */
 import type { OwnView } from './own-elections.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
-import { isVoter, withMembers } from '../broadcast/members.js'
+import { isVoter, reconfigOf, seenBy, withMembers } from '../broadcast/members.js'
 import type { Configuration, Ensemble } from '../broadcast/broadcast-types.js'
-import { formatZxid } from '../broadcast/zxid.js'
+import { epochOf, formatZxid } from '../broadcast/zxid.js'
 import { type Each, isServing, type Known, noted, ofViews } from '../ensemble/ensemble-invariants.js'
 import { sidsWhere, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers, formatTxn } from '../ensemble/format-ensemble.js'
@@ -19,6 +19,9 @@ const latest = ({ activations = [] }: World, first: Ensemble): Ensemble => {
 const describe = (members: Configuration): string =>
   `${formatMembers(members)} of version ${formatZxid(members.version)}`
 
+const areSame = (one: Configuration, other: Configuration): boolean =>
+  reconfigOf(one.version) === reconfigOf(other.version)
+
 export interface ChangingViews {
   readonly views: readonly Pick<OwnView, 'life' | 'leader' | 'isServing' | 'knows' | 'onDisk'>[]
   readonly world: World
@@ -29,14 +32,13 @@ const ofWorld: readonly Invariant<[World]>[] = [
     rule: 'RECONFIGURATION-80',
     name: 'the members that were ever active form one chain',
     broken({ activations = [] }) {
-      const fork = activations.find((one) =>
-        activations.some(
-          (other) =>
-            other.before.version === one.before.version && other.members.version !== one.members.version,
-        ),
+      // A new version of the first members changes nothing, and a server may miss it.
+      const changes = activations.filter(({ before, members }) => !areSame(before, members))
+      const fork = changes.find((one) =>
+        changes.some((other) => areSame(other.before, one.before) && !areSame(other.members, one.members)),
       )
       if (fork === undefined) return null
-      const after = activations.filter(({ before }) => before.version === fork.before.version)
+      const after = changes.filter(({ before }) => areSame(before, fork.before))
       return `${describe(fork.before)} is followed by ${after.map(({ members }) => describe(members)).join(' and by ')}`
     },
   },
@@ -84,6 +86,18 @@ const ofKnown = (first: Ensemble): readonly Invariant<[Known]>[] => [
       return skipped === undefined
         ? null
         : `it counts quorums of ${formatMembers(local.peer.ensemble)} and ${formatMembers(pending)}, and none of ${formatTxn(skipped)} between them`
+    },
+  },
+  {
+    rule: 'BROADCAST-101',
+    name: 'no version of the first members can outrank a reconfig',
+    broken({ local, world }) {
+      const seen = seenBy(local.peer.ensemble)!
+      if (reconfigOf(seen.version) !== 0) return null
+      const earlier = world.established.find(({ epoch }) => epoch < epochOf(seen.version))
+      return earlier === undefined
+        ? null
+        : `it has stored ${describe(seen)}, which outranks each reconfig of the established epoch ${earlier.epoch}`
     },
   },
 ]

@@ -39,7 +39,8 @@ export const example = [
   'accept 1 3; copy 1 3 31; recoverEpoch 1 31; sync 3 2',
   'reconfigure 3 32 2; log 32 1 2 4 5; decide 32; learn 32 1 2',
   // Server 3 has activated neither change, and returns under the leader 1.
-  'lead 4 1 2; sync 4 1 2; decide 40; accept 3 4; skip 3 40; copy 3 4 40; writeCurrentEpoch 3 4; learn 40 3',
+  'lead 4 1 2; sync 4 1 2; decide 40; accept 3 4; skip 3 40; copy 3 4 40',
+  'recoverOpening 3 4 30; writeCurrentEpoch 3 4; learn 40 3',
   'propose 4 41; log 41 1 3; decide 41',
 ].join('; ')
 

@@ -233,12 +233,13 @@ const brokenMark = '  broken: '
 const changeLine = ({ what, news }: Change): string => `  ${what.replace(/^(server|observer) /, '')}: ${news}`
 
 /** The steps that servers take by themselves. A snapshot contains no later writes. */
-function isOwn(action: EnsembleAction): boolean {
+export function isOwn(action: EnsembleAction): boolean {
   if (action.kind !== 'local') return action.kind === 'deliver'
   return action.event.type !== 'SYNCHRONIZED' || action.event.fuzzy.length === 0
 }
 
-function isAmong(action: EnsembleAction, among: readonly number[] | null): boolean {
+/** Whether a step concerns only these processes; null stands for all. */
+export function isAmong(action: EnsembleAction, among: readonly number[] | null): boolean {
   if (among === null || action.kind === 'world') return true
   if (action.kind === 'deliver' || action.kind === 'lose')
     return among.includes(action.from) && among.includes(action.to)
