@@ -85,6 +85,7 @@ export const modelBounds = {
     late: 'boolean',
     apart: 'boolean',
     undone: 'boolean',
+    empty: 'boolean',
     snap: 'boolean',
     weighted: 'boolean',
     messages: 'boolean',

@@ -140,7 +140,13 @@ test.serial('PROOF-61: a proof with an axiom about the state exits with 3', asyn
 
 const changing = '--model reconfiguration --no-beyond'
 
-for (const world of [changing, `${changing} --no-messages --crashes 0 --weighted --transactions 1`])
+for (const world of [
+  changing,
+  `${changing} --no-messages --crashes 0 --weighted --transactions 1`,
+  `${changing} --empty --servers 3 --joining 0 --crashes 0`,
+  `${changing} --empty --joining 0 --epochs 2 --crashes 2`,
+  `${changing} --servers 1 --transactions 1`,
+])
   test.serial(`PROOF-130 to PROOF-132: the spec stays within the proof with ${world}`, async (t) => {
     const { code, text } = await check(t, `${world} --proof`)
     t.is(code, 0)

@@ -70,6 +70,8 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     deep({ servers: 2, epochs: 3, transactions: 0, crashes: 3 }),
     small({ servers: 2, joining: 1, leaving: 0, late: true, undone: true, crashes: 0 }),
     deep({ servers: 3, promoted: 1, demoted: true, apart: true, epochs: 3, transactions: 2, crashes: 2 }),
+    small({ servers: 1, joining: 3, leaving: 0, transactions: 1, crashes: 0 }),
+    small({ servers: 3, joining: 0, leaving: 1, empty: true, transactions: 0, crashes: 1 }),
   ],
   restoration: [
     ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),

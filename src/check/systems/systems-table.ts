@@ -87,6 +87,7 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   promoted: 'further observers, which become voters',
   demoted: 'the servers that leave stay as observers',
   late: 'the servers that join have not connected yet, and each has its own first list',
+  empty: 'the servers start empty, and elect their first leader in one more election',
   undone: 'a further change restores the first list',
   messages: 'explore message by message; without it, servers take most packets at once, and none is slow',
   apart: 'servers join in one change and leave in the next, not all in one',
@@ -188,7 +189,7 @@ const reconfigurationSystem: System = {
   machines: ['server', 'leader', 'follower'],
   bounds: {
     ...boundsFrom(defaultReconfigurationBounds),
-    ...boundsFrom({ observers: 0, promoted: 0 }, { isRaisedAlone: true }),
+    ...boundsFrom({ observers: 0, promoted: 0, empty: false }, { isRaisedAlone: true }),
   },
   onlyByName: true,
   small: { servers: 2, crashes: 0 },

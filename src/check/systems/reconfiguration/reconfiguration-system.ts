@@ -1,4 +1,4 @@
-/** The model of `zoospec check --model reconfiguration`: a synchronized ensemble changes its members while servers crash. */
+/** The model of `zoospec check --model reconfiguration`: a synchronized or empty ensemble changes its members while servers crash. */
 import type { Members, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import { quorumsOf } from '../../../../spec/broadcast/ensemble-quorums.js'
@@ -31,7 +31,8 @@ export const defaultReconfigurationBounds = {
   apart: false,
   undone: false,
   weighted: false,
-  /** Elections after the start. */
+  empty: false,
+  /** Elections after the start. Empty servers get one more, for their first leader. */
   epochs: 1,
   transactions: 0,
   forwarded: 0,
@@ -57,7 +58,7 @@ export function reconfiguration(
 ): ReconfigurationNetwork {
   const bounds = { ...defaultReconfigurationBounds, ...given }
   const coverage = new Coverage()
-  const { servers, joining, promoted, observers, late, snap } = bounds
+  const { servers, joining, promoted, observers, late, empty, snap } = bounds
   const members = membersOf(bounds)
   const setup = {
     servers: servers + joining + promoted + observers,
@@ -69,10 +70,11 @@ export function reconfiguration(
   const network = buildNetwork(machinesOf(variant, coverage), setup)
   const voters = members[0].participants
   const absent = late ? range(servers + 1, servers + joining) : []
-  const starts = voters.map((leader) => atRest(network, leader, voters, absent))
+  const starts = () => voters.map((leader) => atRest(network, leader, voters, absent))
+  const elections = bounds.epochs + (empty ? 1 : 0)
   const reconfigurations = members.length - 1
   // The spec's leader refuses a competing request, so it adds no states.
-  const budget = { ...budgetOf(bounds, bounds.epochs), reconfigurations, competing: 1 }
+  const budget = { ...budgetOf(bounds, elections), reconfigurations, competing: 1 }
   const bounded = withinBudget<Server, World, OwnView, Seen, ChangingStep, ChangeCost>(
     network,
     budget,
@@ -82,7 +84,7 @@ export function reconfiguration(
   return {
     ...network,
     ...bounded,
-    ...fromRest({ ...network, ...bounded }, starts),
+    ...(empty ? {} : fromRest({ ...network, ...bounded }, starts())),
     coverage,
     ...(bounds.symmetry
       ? { symmetry: renamingBy<WorldWithBudget>(renamingsOf(members, setup.servers, absent)) }
