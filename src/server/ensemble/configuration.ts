@@ -204,7 +204,8 @@ export class Configuration {
       if (versionOf(sent) > this.latestWithSameVoters) this.warn(from, sent)
       return false
     }
-    if (!isLooking) return false
+    // RECONFIGURATION-52: a list of version 0 that overrides a reconfig is also later than all before it.
+    if (!isLooking || versionOf(sent) < this.overridden) return false
     const before = this.current
     this.take(sent)
     return !hasSameServers(before, this.current)
