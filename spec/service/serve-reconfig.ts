@@ -17,6 +17,7 @@ const refusals: ReadonlySet<number> = new Set([
   ErrorCode.BadArguments,
   ErrorCode.MarshallingError,
   ErrorCode.NewConfigNoQuorum,
+  ErrorCode.SystemError,
 ])
 
 /** SERVICE-36 */

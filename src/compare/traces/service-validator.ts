@@ -309,6 +309,11 @@ export class ServiceValidator {
     if (input.err === ErrorCode.BadArguments) this.allowTooLong(connection)
     const serve = { type: 'serve', connection: id, now: input.time } as const
     const isReconfig = waiting.request.op === 'reconfig'
+    if (isReconfig && isLearner(this.role)) {
+      // RECONFIGURATION-11: the leader's setting decides, and a learner's trace doesn't have it.
+      const reconfigEnabled = input.err !== ErrorCode.ReconfigDisabled
+      this.replay.state = { ...this.state, settings: { ...this.state.settings, reconfigEnabled } }
+    }
     this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve)
   }
 
