@@ -90,6 +90,7 @@ export const tasks: Readonly<Record<string, Task>> = {
       'test/simulate/liveness.test.ts',
       'test/simulate/recipes.test.ts',
       'test/simulate/proof-steps.test.ts',
+      'test/simulate/changing-proof.test.ts',
     ),
   },
   schedules: {

@@ -140,10 +140,15 @@ const findCommit = (run: Run, config: number): Zxid | undefined =>
 type Part = (run: Run, N: Sid, server: ObservedMember) => Departure | undefined
 
 /** PROOF-130: a new active configuration is an `activate`. */
-const activation: Part = (run, N, { active }) =>
-  run.value('active', N) === active
-    ? undefined
-    : run.takes('activate', { N, Z: findCommit(run, active) ?? active })
+const activation: Part = (run, N, { active }) => {
+  const known = run.value('active', N)
+  if (active < known)
+    return new Departure(
+      `server ${N} returns from ${words['C']!(known)} to ${words['C']!(active)} (PROOF-85)`,
+      'acksStay',
+    )
+  return active === known ? undefined : run.takes('activate', { N, Z: findCommit(run, active) ?? active })
+}
 
 /** A learner activates first, since it may see the next configuration in the same step. A leader commits first. */
 const earlyActivation: Part = (run, N, server) =>

@@ -43,10 +43,10 @@ test('PROOF-12, PROOF-55: --proof reports how far a run was compared with the pr
   const schedule = {
     seed: 1,
     servers: 3,
-    observers: 0,
+    observers: 1,
     clients: 2,
-    duration: 3000,
-    faults: [{ at: 2000, fault }],
+    duration: 5000,
+    faults: [{ at: 2000, fault }, { at: 4500, fault: { type: 'wipe', sid: 4, for: 100 } } as const],
   }
   const { code, text } = await run(
     '--schedule',
@@ -56,8 +56,12 @@ test('PROOF-12, PROOF-55: --proof reports how far a run was compared with the pr
   t.is(code, 0)
   t.regex(
     text,
-    /within the proof: \d{3} steps, .*the rest is not compared: at [\d.]+ s, a leader proposes other members/,
+    /within the proof: \d+ steps, .*, 1 reconfigs; the rest is not compared: at 4.500 s, server 4 loses its disk/,
   )
+})
+
+test('a fault of a configuration is refused without reconfigs', async (t) => {
+  await t.throwsAsync(run('--faults', 'loseConfig'), { message: /expected reconfigure too/ })
 })
 
 test('clients use recipes, and their story is a part of the log', async (t) => {

@@ -9,6 +9,7 @@ import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensembl
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
 import { firstSeed, isNight } from '../support/runs.js'
+import { runWith } from '../support/simulation/mutated-run.js'
 
 const seeds = Number(process.env['PROOF_SEEDS'] ?? (isNight ? 15 : 1))
 const followsProof = true
@@ -148,11 +149,6 @@ const mutated = <Module>(file: string, mistake: string) =>
     `dist/src/simulate/ensemble/${file}.js`,
     mutants.find(({ id }) => id === mistake)!,
   ) as Promise<Module>
-
-async function runWith(mistake: string, schedule: Schedule) {
-  const broken = await mutated<{ runSchedule: typeof runSchedule }>('run-schedule', mistake)
-  return broken.runSchedule(schedule, { followsProof })
-}
 
 test.serial(
   'PROOF-55: a TRUNC that cuts too much leaves the proof, and no other check notices',

@@ -3,12 +3,12 @@
 import test from 'ava'
 import { MemberValidator } from '../../src/compare/traces/member-validator.js'
 import { Coverage } from '../../src/compare/traces/rule-coverage.js'
-import { Configuration } from '../../src/server/ensemble/configuration.js'
 import { LearnerService } from '../../src/server/ensemble/learner-service.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readEvent } from '../../src/compare/traces/read-event.js'
+import { runWith } from '../support/simulation/mutated-run.js'
 
 /** Server 1 alone votes after the change, and its disk is slow. */
 const schedule: Schedule = {
@@ -31,14 +31,7 @@ test.serial('RECONFIGURATION-21: members change, and no rule is broken', async (
 })
 
 test.serial('RECONFIGURATION-21: a leader that needs no quorum of the new members is found', async (t) => {
-  const seen = Object.getOwnPropertyDescriptor(Configuration.prototype, 'seen')!
-  t.teardown(() => Object.defineProperty(Configuration.prototype, 'seen', seen))
-  Object.defineProperty(Configuration.prototype, 'seen', {
-    get(this: Configuration) {
-      return this.active
-    },
-  })
-  const { violation } = await runSchedule(schedule)
+  const { violation } = await runWith('reconfig-committed-by-the-old-quorum', schedule)
   t.is(violation?.rule, 'BROADCAST-54')
   t.regex(violation!.message, /durable on 0 of 1 voters/)
 })
@@ -52,16 +45,19 @@ test.serial('RECONFIGURATION-33: a learner that keeps its former role is found',
   t.regex(String(violation?.message), /COMMITANDACTIVATE leads to state broadcast; the spec allows left/)
 })
 
-test.serial('BROADCAST-103: a removed server that lists itself as an observer keeps that list', async (t) => {
-  const faults: Schedule['faults'] = [
-    { at: 4000, fault: { type: 'reconfigure', voters: [1, 3], observers: [], moved: [] } },
-    { at: 6000, fault: { type: 'crash', sid: 2, kind: 'kill', for: 200 } },
-  ]
-  const steps: TraceEvent[] = []
-  const { violation } = await runSchedule({ ...schedule, faults }, { tracer: (event) => steps.push(event) })
-  t.is(violation, undefined)
-  t.like(steps.findLast(({ input }) => input.type === 'BEGIN')!.input, { isObserver: true })
-})
+test.serial(
+  'RECONFIGURATION-52: a removed server that lists itself as an observer follows by its stored list',
+  async (t) => {
+    const faults: Schedule['faults'] = [
+      { at: 4000, fault: { type: 'reconfigure', voters: [1, 3], observers: [], moved: [] } },
+      { at: 6000, fault: { type: 'crash', sid: 2, kind: 'kill', for: 200 } },
+    ]
+    const steps: TraceEvent[] = []
+    const { violation } = await runSchedule({ ...schedule, faults }, { tracer: (event) => steps.push(event) })
+    t.is(violation, undefined)
+    t.like(steps.findLast(({ input }) => input.type === 'BEGIN')!.input, { isObserver: false })
+  },
+)
 
 test.serial(
   'RECONFIGURATION-31: a leader whose address changes commits nothing more, and must leave',

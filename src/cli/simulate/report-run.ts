@@ -58,8 +58,10 @@ function describeLiveness(result: LivenessResult): readonly string[] {
   ]
 }
 
-function describeProof({ steps, epochs, truncations, snapshots, departure, excluded }: ProofResult): string {
-  const followed = `within the proof: ${steps} steps, ${epochs} epochs, ${truncations} truncations, ${snapshots} snapshots`
+function describeProof(result: ProofResult): string {
+  const { steps, epochs, truncations, snapshots, reconfigs, departure, excluded } = result
+  const changes = reconfigs === undefined ? '' : `, ${reconfigs} reconfigs`
+  const followed = `within the proof: ${steps} steps, ${epochs} epochs, ${truncations} truncations, ${snapshots} snapshots${changes}`
   if (departure !== undefined) return `${followed}; then a step leaves it: ${departure}`
   return excluded === undefined
     ? followed

@@ -12,7 +12,7 @@ import { decodeText, EncodingError } from '../../base/text/decode-text.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { encodeEvent } from '../../server/trace/trace-codec.js'
 import { faultTypes, type Size, stallingTypes } from '../../simulate/ensemble/draw-schedule.js'
-import type { Schedule } from '../../simulate/ensemble/fault.js'
+import { configTypes, type Schedule } from '../../simulate/ensemble/fault.js'
 import type { Violation } from '../../simulate/ensemble/oracle/violation.js'
 import { type RunOptions, runSchedule, type RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { readSchedule, ScheduleError, scheduleText } from '../../simulate/ensemble/schedule-file.js'
@@ -58,7 +58,7 @@ export const syntax = defineSyntax({
       default: 2,
     }),
     faults: flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
-      readNames(text, name, [...faultTypes(), ...stallingTypes]),
+      readNames(text, name, [...faultTypes(), ...configTypes, ...stallingTypes]),
     ),
     proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
     schedule: flag.inputFile('FILE', 'replay the schedule of an earlier run'),
@@ -160,6 +160,11 @@ function checkFaults({ faults = [], liveness }: Flags): void {
   const stalling = faults.find((type) => stallingTypes.includes(type))
   if (!liveness && stalling !== undefined)
     throw new UsageError(`--faults has "${stalling}", which needs --liveness`)
+  const ofConfig = faults.find((type) => configTypes.includes(type))
+  if (ofConfig !== undefined && !faults.includes('reconfigure'))
+    throw new UsageError(
+      `--faults has "${ofConfig}", which needs changes of the members; expected reconfigure too`,
+    )
   if (liveness && faults.includes('reconfigure'))
     throw new UsageError("--faults reconfigure can't be combined with --liveness, whose quorum is fixed")
 }

@@ -91,6 +91,19 @@ function applyToMachine(
     case 'fullDisk':
       member.isDiskFull = true
       return later(() => (member.isDiskFull = false))
+    case 'loseConfig':
+      member.crash('kill')
+      member.zooCfg.regenerate()
+      return startLater()
+    case 'readOnlyConfig':
+      member.zooCfg.isReadOnly = true
+      return later(() => (member.zooCfg.isReadOnly = false))
+    case 'unwritableLists':
+      member.unwritableLists = fault.lists
+      return later(() => (member.unwritableLists = undefined))
+    case 'disableReconfig':
+      member.disableReconfig(true)
+      return later(() => member.disableReconfig(false))
     case 'setClock':
       member.clockError.ahead += fault.ahead
       return
@@ -198,6 +211,9 @@ function healMachine(member: SimulatedMember): void {
   setRate(member.clockError, 1, member.options.network.queue)
   member.disarm()
   member.resumeDisk()
+  member.zooCfg.isReadOnly = false
+  member.unwritableLists = undefined
+  member.disableReconfig(false)
   member.startIfDown()
 }
 

@@ -25,7 +25,7 @@ function copyFiles({ members, network }: EnsembleParts): void {
     const isLost = versionOf(active) > versionOf(kept.active) && !knowsAnyVoter(member, network)
     if (!isLost) continue
     member.crash('kill')
-    member.zooCfg.active = active
+    member.zooCfg.install(active)
     member.start()
   }
 }

@@ -5,13 +5,13 @@ import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
 import { abusiveKinds, type AbusiveLoad, abusiveLoads } from '../overload/abusive-loads.js'
 import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
-import type { Fault, Schedule, TimedFault } from './fault.js'
+import { configTypes, type Fault, isAboutMembers, type Schedule, type TimedFault } from './fault.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** The parameters that all runs of a search share. */
 export type Size = Omit<Schedule, 'seed' | 'faults' | 'liveness'>
 
-/** Every kind of fault, by name. */
+/** The kinds of faults that need no other fault and no mode, by name. */
 export const faultTypes = (): readonly Fault['type'][] => [
   ...new Set([...kinds, ...latencyKinds].map(({ type }) => type)),
   'reconfigure',
@@ -257,7 +257,7 @@ function drawFailures(
   const chosen = only !== undefined ? asked : some.length > 0 ? some : possible
   const latencies = hasRecipes(size) ? drawLatencies(seed, size, only) : []
   const faults = [...drawFaults(random, size, chosen, every), ...latencies].sort((a, b) => a.at - b.at)
-  return withChanges(faults, only?.includes('reconfigure') ? drawChanges(seed, size) : [])
+  return withChanges(faults, only?.includes('reconfigure') ? drawChanges(seed, size, only) : [])
 }
 
 /** Draws faults as a Poisson process. @param every the mean milliseconds between two faults */
@@ -295,27 +295,35 @@ function sideOf(random: Random, size: Size): number[] {
 
 // Draws changes of an ensemble's members. They have a stream of their own, so other faults of a seed stay the same.
 
-interface Members {
-  readonly servers: number
-  readonly observers: number
-  /** Milliseconds. */
-  readonly duration: number
-}
+const configKinds: readonly Kind[] = [
+  lasting('loseConfig', 1, server),
+  lasting('readOnlyConfig', 1, server),
+  lasting('unwritableLists', 1, ({ random, sid }) => ({
+    sid,
+    lists: random.pick(['active', 'all'] as const),
+  })),
+  lasting('disableReconfig', 1, server),
+]
 
+const configStream = 9
 const changesStream = 4
 /** Milliseconds at the start without faults. */
 const calm = 3000
 
-/** Adds reconfigurations to the schedule of every fourth seed, unless it has inherited some from an earlier schedule. */
+/**
+ * Adds reconfigurations to the schedule of every fourth seed, unless it has inherited some from an earlier schedule. Every eighth
+ * seed gets faults of the servers' configurations too.
+ */
 export function withSomeChanges(schedule: Schedule): Schedule {
   const { seed, faults } = schedule
-  const inherited = faults.filter(({ fault }) => fault.type === 'reconfigure')
+  const inherited = faults.filter(({ fault }) => isAboutMembers(fault))
   const others = faults.filter((each) => !inherited.includes(each))
-  const changes = inherited.length === 0 && seed % 4 === 0 ? drawChanges(seed, schedule) : inherited
+  const types = seed % 8 === 0 ? configTypes : []
+  const changes = inherited.length === 0 && seed % 4 === 0 ? drawChanges(seed, schedule, types) : inherited
   return { ...schedule, faults: withChanges(others, changes) }
 }
 
-function drawChanges(seed: number, size: Members): readonly TimedFault[] {
+function drawChanges(seed: number, size: Size, types: readonly Fault['type'][]): readonly TimedFault[] {
   const random = new Random(seed, changesStream)
   const every = random.pick([500, 2000, 8000])
   const changes: TimedFault[] = []
@@ -323,7 +331,17 @@ function drawChanges(seed: number, size: Members): readonly TimedFault[] {
     changes.push({ at: Math.round(at), fault: drawMembers(random, size.servers + size.observers) })
     at += -Math.log(1 - random.part()) * every
   }
-  return changes
+  return [...changes, ...drawConfigFaults(seed, size, types)]
+}
+
+function drawConfigFaults(seed: number, size: Size, types: readonly Fault['type'][]): readonly TimedFault[] {
+  const random = new Random(seed, configStream)
+  const chosen = configKinds.filter(({ type }) => types.includes(type))
+  const faults = drawFaults(random, size, chosen, random.pick([3000, 8000, 20_000]))
+  if (!types.includes('disableReconfig') || random.below(3) > 0) return faults
+  // A voter that lacks the key from the start has never stored a list.
+  const fault = { type: 'disableReconfig', sid: 1 + random.below(size.servers), for: size.duration } as const
+  return [{ at: 0, fault }, ...faults]
 }
 
 /** Each server votes (60 %), observes (20 %) or is left out; `first` always votes. One member in 8 gets other ports. */

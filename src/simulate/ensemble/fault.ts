@@ -65,8 +65,36 @@ export type Fault =
   | { readonly type: 'isolateClient'; readonly client: number; readonly for: number }
   /** A client's connection breaks. */
   | { readonly type: 'resetClient'; readonly client: number }
+  | ConfigFault
   | OverloadFault
   | LivenessFault
+
+/** The faults of a server's configuration, in an ensemble whose members can change. */
+export type ConfigFault =
+  /** A server is killed and loses its configuration folder. It restarts with its data, and a new `zoo.cfg` with its first list. */
+  | { readonly type: 'loseConfig'; readonly sid: number; readonly for: number }
+  /** A server can't write to its configuration folder. */
+  | { readonly type: 'readOnlyConfig'; readonly sid: number; readonly for: number }
+  /** A server can store its active list of members in no folder, or neither of its lists. Its log still has room. */
+  | {
+      readonly type: 'unwritableLists'
+      readonly sid: number
+      readonly lists: 'active' | 'all'
+      readonly for: number
+    }
+  /** A server restarts without `reconfigEnabled`, and later with it. */
+  | { readonly type: 'disableReconfig'; readonly sid: number; readonly for: number }
+
+export const configTypes: readonly Fault['type'][] = [
+  'loseConfig',
+  'readOnlyConfig',
+  'unwritableLists',
+  'disableReconfig',
+]
+
+/** The servers of a schedule with such a fault have `reconfigEnabled`. */
+export const isAboutMembers = ({ type }: Fault): boolean =>
+  type === 'reconfigure' || configTypes.includes(type)
 
 /** The faults that only a schedule with `overload` has. */
 export type OverloadFault =

@@ -6,6 +6,7 @@ import { abusiveKinds } from '../overload/abusive-loads.js'
 import { workloads } from '../recipes/workloads.js'
 import {
   type Fault,
+  isAboutMembers,
   isLivenessFault,
   type LivenessPhase,
   type OverloadFault,
@@ -45,6 +46,10 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   slowDisk: { sid: 'sid', factor: 'count', for: 'time' },
   fullDisk: { sid: 'sid', for: 'time' },
   reconfigure: { voters: 'sids', observers: 'sids', moved: 'sids' },
+  loseConfig: { sid: 'sid', for: 'time' },
+  readOnlyConfig: { sid: 'sid', for: 'time' },
+  unwritableLists: { sid: 'sid', lists: ['active', 'all'], for: 'time' },
+  disableReconfig: { sid: 'sid', for: 'time' },
   setClock: { sid: 'sid', ahead: 'number' },
   clockRate: { sid: 'sid', rate: 'rate', for: 'time' },
   loseClient: { client: 'place' },
@@ -154,8 +159,10 @@ function checkPhase(
       throw new ScheduleError(
         `${place}: ${fault.type} needs a liveness phase; expected "liveness" in the file`,
       )
-  } else if (fault.type === 'reconfigure')
-    throw new ScheduleError(`${place}: reconfigure can't be combined with "liveness", whose quorum is fixed`)
+  } else if (isAboutMembers(fault))
+    throw new ScheduleError(
+      `${place}: ${fault.type} can't be combined with "liveness", whose quorum is fixed`,
+    )
   else if (at > duration && !sparesQuorum(fault, liveness.quorum))
     throw new ScheduleError(
       `${place}: ${fault.type} harms the healed quorum; expected other servers than ${liveness.quorum.join(', ')}, or a time up to ${duration}`,

@@ -42,8 +42,8 @@ export async function* search(
   options: SearchOptions = {},
 ): AsyncGenerator<SearchRun> {
   const { shard, earlier, liveness = false } = options
-  // The other modes choose their own faults, and a reconfig would end the comparison with the proof.
-  const changesMembers = !(liveness || options.only || options.followsProof || size.overload || size.recipes)
+  // The other modes choose their own faults.
+  const changesMembers = !(liveness || options.only || size.overload || size.recipes)
   const reached = new Set(earlier?.reached)
   const corpus = [...(earlier?.schedules ?? [])]
   for (let seed = first; seed < first + count; seed++) {

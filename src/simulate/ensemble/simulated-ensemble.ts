@@ -5,7 +5,6 @@ import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedData } from '../../server/ensemble/role.js'
 import { readConfig } from '../../server/config/read-config.js'
-import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
 import { livenessKeys, tickTime as livenessTick } from '../liveness/bounds.js'
@@ -18,8 +17,9 @@ import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specSettings } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
-import type { Schedule } from './fault.js'
-import { ActiveMembers } from './oracle/active-members.js'
+import { isAboutMembers, type Schedule } from './fault.js'
+import { AbstractState } from './oracle/abstract-state.js'
+import { ActiveMembers, checkRefusal } from './oracle/active-members.js'
 import { ClientHistory, type SharedHistory } from './oracle/client-history.js'
 import { CommitOrder } from './oracle/commit-order.js'
 import { Handshakes } from './oracle/handshake.js'
@@ -29,6 +29,7 @@ import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
 import { DurableQuorum } from './oracle/durable-quorum.js'
 import { SpecOrder } from './oracle/spec-order.js'
+import { checkStop } from './oracle/stops.js'
 import { Timeliness } from './oracle/timeliness.js'
 import { describe, Violation } from './oracle/violation.js'
 import { service } from '../../../spec/service/standard-service.js'
@@ -131,7 +132,7 @@ export class SimulatedEnsemble {
     this.hosts = sids.map((sid) => `server${sid}`)
     const chance = new Random(seed, streams.reader)
     const isReadOnly = chance.below(2) === 0
-    const isChanging = schedule.faults.some(({ fault }) => fault.type === 'reconfigure')
+    const isChanging = schedule.faults.some(({ fault }) => isAboutMembers(fault))
     if (isChanging) this.administrator = new Administrator(password)
     const small = schedule.overload === true || liveness !== undefined ? drawLimits(seed) : undefined
     const keys = {
@@ -204,8 +205,11 @@ export class SimulatedEnsemble {
       this.recipes?.check()
       steering?.committed(transaction)
     })
-    if (followsProof === true)
-      this.proof = new ProofSteps(sids.slice(0, servers), this.durable, () => this.queue.now)
+    if (followsProof === true) {
+      const voters = sids.slice(0, servers)
+      const abstract = new AbstractState(isChanging ? sids : voters, voters, isChanging)
+      this.proof = new ProofSteps(abstract, this.durable, () => this.queue.now)
+    }
     this.members = sids.map(
       (sid) =>
         new SimulatedMember({
@@ -332,6 +336,7 @@ export class SimulatedEnsemble {
       this.proof?.appended(this.member(Number(sid)), transaction)
       this.overload?.weigh(this.member(Number(sid)), transaction)
       this.active.appended(transaction)
+      checkRefusal(this.member(Number(sid)), transaction)
       this.commits.appended(sid, transaction, after)
     })
   }
@@ -349,12 +354,13 @@ export class SimulatedEnsemble {
   private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedData): void {
     this.roles.established(this.member(Number(sid)), epoch, isLeader)
     this.validate(() => {
-      this.proof?.established(this.member(Number(sid)), data)
+      this.proof?.established(this.member(Number(sid)), epoch, data)
       if (!isLeader) {
         this.commits.serves(sid, data)
         return this.disks.serves(sid, epoch)
       }
       this.counts.elections++
+      if (!this.member(Number(sid)).reconfigEnabled) this.order.epochsWithoutReconfig.add(epoch)
       this.liveness?.elected(this.member(Number(sid)))
       this.commits.leads(sid, epoch, data)
       if (this.administrator !== undefined) this.active.leads(sid, this.member(Number(sid)).kept.active)
@@ -376,15 +382,11 @@ export class SimulatedEnsemble {
     })
   }
 
-  /** A server has stopped by itself, which only a full or torn disk justifies, or a start without its address. It is restarted. */
+  /** A server has stopped by itself. It is restarted. */
   private failed(sid: bigint, error: Error): void {
     this.reached.mayHaveTurned()
     const member = this.member(Number(sid))
-    const lacksAddress = (error.cause as { code?: unknown } | undefined)?.code === 'EAI_AGAIN'
-    if (!member.hasFailedToWrite && !lacksAddress && !(error instanceof StorageError && member.repair())) {
-      const where = error instanceof StorageError ? `${error.file}: ${error.message}` : describe(error)
-      this.fail(new Violation('BROADCAST-80', `server ${sid} stops without a fault: ${where}`))
-    }
+    this.validate(() => checkStop(member, error))
     this.queue.after(1000, () => member.startIfDown())
   }
 }

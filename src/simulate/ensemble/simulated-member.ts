@@ -4,7 +4,7 @@ import { silent, type Logger } from '../../base/platform/logger.js'
 import type { Random } from '../../base/random/random.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig, type ServerConfig } from '../../server/config/config.js'
-import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import { type EnsembleConfig, hasSameVotes } from '../../server/config/ensemble-config.js'
 import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
@@ -19,8 +19,9 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { SimulatedDisk } from '../simulated-disk.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
-import { StoredLists } from '../../server/ensemble/stored-lists.js'
+import { listFiles, StoredLists } from '../../server/ensemble/stored-lists.js'
 import { ClientPort } from './client-port.js'
+import { ConfigFolder } from './config-folder.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
 import type { SimulatedNetwork } from './network.js'
 import { DurableData } from './oracle/durable-data.js'
@@ -93,8 +94,10 @@ export class SimulatedMember {
   disk = new SimulatedDisk()
   /** The lists of its last process. */
   kept: StoredLists
-  /** The list of its `zoo.cfg`, and the pending one beside it. */
-  readonly zooCfg: { active: EnsembleConfig; pending?: EnsembleConfig | undefined }
+  readonly zooCfg: ConfigFolder
+  /** The lists of members that can't be written to the data directory, and whether the last server has tried that. */
+  unwritableLists: 'active' | 'all' | undefined
+  hasFailedToStore = false
   /** The factor by which syncs are slower than usual. */
   diskFactor = 1
   isDiskFull = false
@@ -106,6 +109,7 @@ export class SimulatedMember {
   hasFailedToWrite = false
   /** The machine crashes before this disk operation; `down` is called then. */
   private crashIn: { operations: number; readonly down: () => void } | undefined
+  private isReconfigDisabled = false
   private clock: MachineClock
   /** The longest duration of a sync, in milliseconds: some disks are always slow. */
   readonly syncTime: number
@@ -114,7 +118,7 @@ export class SimulatedMember {
 
   constructor(readonly options: SimulatedMemberOptions) {
     this.clock = new MachineClock(options.network.queue, this.clockError)
-    this.zooCfg = { active: options.ensemble }
+    this.zooCfg = new ConfigFolder(options.sid, options.ensemble)
     this.kept = this.createLists()
     this.syncTime = options.random.pick([3, 3, 15, maxSyncTime])
   }
@@ -138,18 +142,39 @@ export class SimulatedMember {
     )
   }
 
+  get reconfigEnabled(): boolean {
+    return this.options.config.reconfigEnabled === true && !this.isReconfigDisabled
+  }
+
+  /** Removes `reconfigEnabled` from its `zoo.cfg`, or puts it back. A running server is restarted. */
+  disableReconfig(isDisabled: boolean): void {
+    if (isDisabled === this.isReconfigDisabled) return
+    const { isUp } = this
+    this.crash('kill')
+    this.isReconfigDisabled = isDisabled
+    if (isUp) this.start()
+  }
+
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
     const own = this.options.ensemble.members.get(sid)!
+    this.zooCfg.relistIfRemoved(Object.values(durable.lists(this.disk)))
+    if (this.isReconfigDisabled && this.needsReconfigKey()) this.isReconfigDisabled = false
     this.kept = this.createLists()
     network.join(host)
-    this.hasFailedToWrite = false
+    this.hasFailedToWrite = this.hasFailedToStore = false
     const { disk } = this
     const clock = (this.clock = new MachineClock(network.queue, this.clockError))
     this.watchDisk(disk)
     const peers = this.openNetwork(clock)
     const trace = this.traceOf(clock)
-    const whole = { ...defaultConfig(), dataDir: '/data', clientPort: 2181, ...config }
+    const whole = {
+      ...defaultConfig(),
+      dataDir: '/data',
+      clientPort: 2181,
+      ...config,
+      reconfigEnabled: this.reconfigEnabled,
+    }
     const isVersioned = whole.reconfigEnabled
     const configuration = new Configuration(this.zooCfg.active, {
       isVersioned,
@@ -273,6 +298,14 @@ export class SimulatedMember {
     this.options.lostDisk?.()
   }
 
+  /** RECONFIGURATION-52: without the key, this start would be an operator's return to static lists, which is no fault. */
+  private needsReconfigKey(): boolean {
+    if (this.zooCfg.isEdited) return true
+    const { active } = durable.lists(this.disk)
+    if (active === undefined || !hasSameVotes(active, this.zooCfg.active)) return false
+    return this.createLists().decide().row === 'static'
+  }
+
   private createLists(): StoredLists {
     const { zooCfg, disk } = this
     const { sid, ensemble, config, logger = silent } = this.options
@@ -284,13 +317,8 @@ export class SimulatedMember {
       listed: zooCfg.active,
       listedIn: 'zoo.cfg',
       own: ensemble.members.get(sid)!,
-      reconfigEnabled: config.reconfigEnabled === true,
-      copies: {
-        pendingFile: 'zoo.cfg.dynamic.next',
-        readPending: () => zooCfg.pending,
-        writePending: (list) => void (zooCfg.pending = list),
-        writeActive: (list) => void (zooCfg.active = list),
-      },
+      reconfigEnabled: this.reconfigEnabled,
+      copies: zooCfg.openCopies(() => this.isUp && this.disk === disk),
     })
   }
 
@@ -337,12 +365,21 @@ export class SimulatedMember {
         this.crash('scattered')
         crashIn.down()
       }
-      if (!this.isDiskFull || !(operation === 'append' || operation === 'create')) return
-      this.hasFailedToWrite = true
+      if (operation !== 'append' && operation !== 'create') return
+      if (this.isDiskFull) this.hasFailedToWrite = true
+      else if (this.isUnwritableList(path)) this.hasFailedToStore = true
+      else return
       throw Object.assign(new Error(`ENOSPC: no space left on device, ${operation} '${path}'`), {
         code: 'ENOSPC',
       })
     }
+  }
+
+  private isUnwritableList(path: string): boolean {
+    if (this.unwritableLists === undefined) return false
+    return (
+      path.includes(listFiles.active) || (this.unwritableLists === 'all' && path.includes(listFiles.pending))
+    )
   }
 
   private traceOf(clock: MachineClock): MemberTrace {

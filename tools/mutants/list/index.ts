@@ -6,6 +6,7 @@ import { aclMutants } from './acl.js'
 import { electionMutants } from './election.js'
 import { localSessionMutants } from './local-sessions.js'
 import { lostOrderMutants } from './lost-order.js'
+import { memberMutants } from './members.js'
 import { serviceMutants } from './service.js'
 import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
@@ -52,6 +53,7 @@ export const mutants: readonly Mutant[] = [
   ...lostOrderMutants,
   ...slowMemberMutants,
   ...simulatedMutants,
+  ...memberMutants,
   ...overloadMutants,
   ...livenessMutants,
   ...flowMutants,

@@ -1,14 +1,17 @@
 /** The simulation's oracle for reconfiguration: configurations form one chain, and each leader has the newest (RECONFIGURATION-80). */
 import { isDeepStrictEqual } from 'node:util'
-import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type Zxid } from '../../../../spec/vocabulary/index.js'
 import { readConfigText } from '../../../server/config/dynamic-config.js'
 import {
   configText,
   type EnsembleConfig,
   hasSameVotes,
+  isFromReconfig,
   verifierOf,
+  versionOf,
 } from '../../../server/config/ensemble-config.js'
 import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'
+import type { SimulatedMember } from '../simulated-member.js'
 import { Violation } from './violation.js'
 
 export class ActiveMembers {
@@ -48,7 +51,7 @@ export class ActiveMembers {
   /** A leader is established, and with it the last configuration that it has seen (RECONFIGURATION-42). */
   leads(sid: bigint, active: EnsembleConfig): void {
     this.before = undefined
-    const [found, known] = [versionOf(active), versionOf(this.active)]
+    const [found, known] = [reconfigOf(active), reconfigOf(this.active)]
     if (found < known || (found === known && !hasSameVotes(active, this.active)))
       throw new Violation(
         'RECONFIGURATION-81',
@@ -88,11 +91,22 @@ export class ActiveMembers {
   }
 }
 
-function parseChange(transaction: Transaction): EnsembleConfig | undefined {
+/** RECONFIGURATION-11: a leader proposes SystemError only if its disk has refused a write. */
+export function checkRefusal(member: SimulatedMember, { txn }: Transaction): void {
+  if (txn.op !== 'error' || txn.err !== ErrorCode.SystemError || member.server?.serving !== 'leading') return
+  if (!member.hasFailedToStore && !member.hasFailedToWrite)
+    throw new Violation(
+      'RECONFIGURATION-11',
+      `server ${member.sid} answers SystemError, although its disk has no fault`,
+    )
+}
+
+export function parseChange(transaction: Transaction): EnsembleConfig | undefined {
   const text = newConfiguration(transaction)
   return text === undefined ? undefined : readConfigText(Buffer.from(text).toString(), 'the reconfiguration')
 }
 
-const versionOf = ({ version = 0n }: EnsembleConfig): bigint => version
+/** BROADCAST-101: the first list has several versions, and 0 on a server without `reconfigEnabled`. */
+const reconfigOf = (list: EnsembleConfig): Zxid => (isFromReconfig(list) ? versionOf(list) : 0n)
 
 const shown = (ensemble: EnsembleConfig): string => configText(ensemble).replaceAll('\n', ' ')

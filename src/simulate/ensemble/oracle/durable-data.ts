@@ -1,11 +1,15 @@
-/** Reads the epochs, snapshots and logs that are durable on simulated disks. */
+/** Reads the epochs, snapshots, logs and lists of members that are durable on simulated disks. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import type { EnsembleConfig } from '../../../server/config/ensemble-config.js'
+import { parseListFile } from '../../../server/ensemble/list-file.js'
+import { listFiles } from '../../../server/ensemble/stored-lists.js'
 import { logHeaderSize, recordAt } from '../../../server/storage/log/log-format.js'
 import { sorted } from '../../../server/storage/names.js'
 import type { SimulatedDisk } from '../../simulated-disk.js'
 import type { DurableFile } from '../../simulated-file.js'
 
-const folder = '/data/version-2'
+const dataDir = '/data'
+const folder = `${dataDir}/version-2`
 /** The largest zxid. `recordAt` reads only the header of an `earlier` record, and this limit makes all records earlier. */
 const maxZxid = 2n ** 63n - 1n
 /** The prefix of a leader's snapshot that replaces all other files, at the next start at the latest. */
@@ -19,7 +23,10 @@ interface Listing {
   readonly logs: readonly DurableFile[]
   /** -1 without a snapshot. */
   readonly lastSnapshot: Zxid
+  lists?: DurableLists
 }
+
+type DurableLists = Readonly<Record<'active' | 'pending', EnsembleConfig | undefined>>
 
 /** The part of a log that was read. */
 interface LogPrefix {
@@ -51,6 +58,15 @@ export class DurableData {
       found.push(...zxids.slice(zxids.findLastIndex((each) => each <= zxid) + 1))
     }
     return found
+  }
+
+  /** The stored configurations. A server changes them only by renaming, so the listing can cache them. */
+  lists(disk: SimulatedDisk): DurableLists {
+    const read = (name: string) => {
+      const file = new Map(disk.durableFiles(dataDir)).get(name)
+      return file && parseListFile(file.durableBytes(), name).list
+    }
+    return (this.list(disk).lists ??= { active: read(listFiles.active), pending: read(listFiles.pending) })
   }
 
   private list(disk: SimulatedDisk): Listing {

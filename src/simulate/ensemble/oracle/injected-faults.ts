@@ -69,6 +69,7 @@ export class InjectedFaults {
     switch (fault.type) {
       case 'slowDisk':
       case 'fullDisk':
+      case 'unwritableLists':
       case 'hungDisk':
       case 'clockRate':
         return machines([fault.sid])

@@ -2,15 +2,22 @@
  * The simulation's refinement check (PROOF-55): feeds the servers' disks and roles to the mapping of `spec/proof`, which verifies
  * that the proved abstract protocol allows each change.
  */
-import { counterOf, epochOf, lastCounter, type Sid, type Zxid } from '../../../../spec/broadcast/zxid.js'
-import { factsOf, type State } from '../../../../spec/proof/evaluate.js'
-import { type Observed, Departure, type Refinement, refinementOf } from '../../../../spec/proof/refinement.js'
-import { zab } from '../../../../spec/proof/zab-lemmas.js'
-import { majority } from '../../../../spec/quorum/quorum.js'
-import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'
+import {
+  counterOf,
+  epochOf,
+  lastCounter,
+  makeZxid,
+  type Sid,
+  type Zxid,
+} from '../../../../spec/broadcast/zxid.js'
+import type { ObservedMember } from '../../../../spec/proof/observed.js'
+import type { Transaction } from '../../../core/tree/txn.js'
+import { type EnsembleConfig, versionOf } from '../../../server/config/ensemble-config.js'
 import type { EstablishedData } from '../../../server/ensemble/role.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
-import type { SimulatedDisk } from '../../simulated-disk.js'
+import type { SimulatedMember } from '../simulated-member.js'
+import type { AbstractState } from './abstract-state.js'
+import { parseChange } from './active-members.js'
 import type { DurableData } from './durable-data.js'
 
 /** How far the servers were compared with the proved protocol. */
@@ -21,18 +28,15 @@ export interface ProofResult {
   readonly truncations: number
   /** Steps in which a snapshot brought writes to a disk. */
   readonly snapshots: number
+  /** The configurations that leaders have activated after the first. Absent if the members can't change. */
+  readonly reconfigs?: number
   /** The first step that the proved protocol doesn't have. No later step is compared. */
   readonly departure?: string
   /** The first event that the proof excludes (PROOF-12). No later step is compared. */
   readonly excluded?: string
 }
 
-interface Machine {
-  readonly sid: bigint
-  readonly disk: SimulatedDisk
-  /** The running process, compared by identity to detect restarts. */
-  readonly server: object | undefined
-}
+type Machine = Pick<SimulatedMember, 'sid' | 'disk' | 'server' | 'zooCfg' | 'reconfigEnabled'>
 
 /** A server's role, which ends with its process. */
 interface Role {
@@ -42,10 +46,12 @@ interface Role {
   served: readonly Zxid[] | null
 }
 
-type ObservedProgress = Partial<Pick<Observed, 'proposed' | 'committed'>>
+type ObservedProgress = Partial<
+  Pick<ObservedMember, 'proposed' | 'committed' | 'reconfigs' | 'disk' | 'leads'>
+>
 
-/** Only an observer's reads are compared, because the simulation may wipe its disk (PROOF-12). */
-const noDisk = { acceptedEpoch: 0, currentEpoch: 0, disk: [] }
+/** With fixed members, only an observer's reads are compared, because the simulation may wipe its disk (PROOF-12). */
+const noDisk = { acceptedEpoch: 0, currentEpoch: 0, disk: [], active: 0, seen: 0 }
 
 export class ProofSteps {
   readonly result: { -readonly [Key in keyof ProofResult]: ProofResult[Key] } = {
@@ -54,20 +60,20 @@ export class ProofSteps {
     truncations: 0,
     snapshots: 0,
   }
-  private readonly abstract: AbstractState
   private readonly roles = new Map<Machine, Role>()
-  /** The durable state of each voter, as of its last sync. */
-  private readonly stored = new Map<Machine, Pick<Observed, keyof typeof noDisk>>()
+  /** The durable state of each server, as of its last sync. */
+  private readonly stored = new Map<Machine, Pick<ObservedMember, keyof typeof noDisk>>()
   /** BROADCAST-14: the currentEpoch that a voter took from its last zxid. Its file keeps the earlier one. */
   private readonly raised = new Map<Machine, number>()
+  private lastActivated: Zxid = 0
 
   /** @param now milliseconds of the simulation */
   constructor(
-    private readonly voters: readonly Sid[],
+    private readonly abstract: AbstractState,
     private readonly data: DurableData,
     private readonly now: () => number,
   ) {
-    this.abstract = new AbstractState(voters)
+    if (abstract.isChanging) this.result.reconfigs = 0
   }
 
   /**
@@ -75,25 +81,39 @@ export class ProofSteps {
    * before it relies on them (BROADCAST-13).
    */
   synced(machine: Machine): void {
-    if (this.isOver || !this.isVoter(machine)) return
+    if (this.isOver || !this.isCompared(machine)) return
     const { data, abstract } = this
     const { disk } = machine
     const snapshot = Math.max(0, Number(data.snapshot(disk)))
     if (counterOf(snapshot) === lastCounter) return this.exclude(`server ${machine.sid} restores a snapshot`)
-    const writes = this.writesOf(snapshot, data.loggedAfter(disk, BigInt(snapshot)))
+    const writes = abstract.writesOf(snapshot, data.loggedAfter(disk, BigInt(snapshot)).map(Number))
     const known = abstract.diskOf(Number(machine.sid))
     if (known.some((zxid, at) => writes[at] !== zxid)) this.result.truncations++
     if (writes.some((zxid, at) => zxid <= snapshot && known[at] !== zxid)) this.result.snapshots++
+    const before = this.stored.get(machine) ?? noDisk
+    const lists = data.lists(disk)
+    const active = Number(versionOf(lists.active ?? machine.zooCfg.active))
+    const isStatic = !machine.reconfigEnabled && versionOf(machine.zooCfg.active) === 0n
+    if (isStatic && active === 0 && counterOf(before.active) !== 0)
+      return this.exclude(`server ${machine.sid} returns to a static list`)
     this.stored.set(machine, {
       acceptedEpoch: Math.max(0, data.epoch(disk, 'acceptedEpoch')),
       currentEpoch: Math.max(0, data.epoch(disk, 'currentEpoch')),
       disk: writes,
+      active,
+      seen: Math.max(active, Number(versionOf(lists.pending))),
     })
-    this.follow(machine)
+    // A leader stores an activation before it reports the commit: that of a reconfig, or of its epoch's opening.
+    const activates = active > before.active && this.roleOf(machine)?.isPastDiscovery === true
+    const committed = activates ? [Math.max(active, makeZxid(before.acceptedEpoch, 0))] : []
+    this.follow(machine, { disk: writes, committed, ...this.findUnsent(machine, lists.pending) })
+    if (this.isOver || counterOf(active) === 0 || active <= this.lastActivated) return
+    this.lastActivated = active
+    this.result.reconfigs!++
   }
 
   lostDisk(machine: Machine): void {
-    if (this.isVoter(machine)) this.exclude(`server ${machine.sid} loses its disk`)
+    if (this.isCompared(machine)) this.exclude(`server ${machine.sid} loses its disk`)
   }
 
   /** A step of a leader or a learner, from the trace. */
@@ -119,18 +139,23 @@ export class ProofSteps {
   /** A leader appends a write when it proposes it. */
   appended(machine: Machine, transaction: Transaction): void {
     if (!this.leads(machine)) return
-    if (newConfiguration(transaction) !== undefined) this.exclude('a leader proposes other members')
-    this.follow(machine, { proposed: [Number(transaction.header.zxid)] })
+    const version = Number(transaction.header.zxid)
+    const next = parseChange(transaction)
+    this.follow(machine, {
+      proposed: [version],
+      reconfigs: next === undefined ? [] : [{ version, ...listRoles(next) }],
+    })
   }
 
   /** A server begins to serve. */
-  established(machine: Machine, { lastZxid, recent }: EstablishedData): void {
+  established(machine: Machine, epoch: number, { lastZxid, recent }: EstablishedData): void {
     const role = this.roleOf(machine)
     if (role === undefined || this.isOver) return
-    const zxids = recent.map(({ header }) => header.zxid)
+    const zxids = recent.map(({ header }) => Number(header.zxid))
     role.isPastDiscovery = this.leads(machine)
-    role.served = this.writesOf(Number(zxids[0] ?? lastZxid), zxids.slice(1))
-    this.follow(machine)
+    role.served = this.abstract.writesOf(zxids[0] ?? Number(lastZxid), zxids.slice(1))
+    const opens = this.abstract.isChanging && this.leads(machine)
+    this.follow(machine, opens ? { committed: [makeZxid(epoch, 0)] } : {})
   }
 
   /** A server that serves applies a write. */
@@ -142,30 +167,35 @@ export class ProofSteps {
     this.follow(machine, this.leads(machine) ? { committed: [zxid].filter(this.abstract.isKept) } : {})
   }
 
-  private follow(machine: Machine, { proposed = [], committed = [] }: ObservedProgress = {}): void {
+  private follow(machine: Machine, progress: ObservedProgress = {}): void {
     if (this.isOver) return
     const { isKept } = this.abstract
     const role = this.roleOf(machine)
-    const { acceptedEpoch, currentEpoch, disk } = this.stored.get(machine) ?? noDisk
+    const { acceptedEpoch, currentEpoch, disk, active, seen } = this.stored.get(machine) ?? noDisk
     const departure = this.abstract.follow(Number(machine.sid), {
       acceptedEpoch,
       currentEpoch: Math.max(currentEpoch, this.raised.get(machine) ?? 0),
       disk: disk.filter(isKept),
       leader: role?.leader ?? 0,
       leads: role?.isPastDiscovery === true ? acceptedEpoch : 0,
-      proposed,
-      committed,
+      active,
+      seen,
+      proposed: [],
+      reconfigs: [],
+      committed: [],
+      inSync: this.abstract.isChanging ? findCounted(machine, progress.committed?.[0]) : [],
       served: role?.served?.filter(isKept) ?? null,
+      ...progress,
     })
     if (departure === undefined) this.result.steps++
     else this.result.departure = this.timed(departure.found)
   }
 
-  /** The history up to a zxid, and later writes. A zxid that no leader has proposed stays in the list, and won't fit. */
-  private writesOf(first: Zxid, later: readonly bigint[]): Zxid[] {
-    const writes = this.abstract.upTo(first)
-    if (counterOf(first) !== 0 && writes.at(-1) !== first) writes.push(first)
-    return [...writes, ...later.map(Number)].filter(this.abstract.isKept)
+  /** RECONFIGURATION-20: a leader that crashed between storing a list and sending it has proposed it. Its next start shows that. */
+  private findUnsent(machine: Machine, pending: EnsembleConfig | undefined): ObservedProgress {
+    const version = Number(versionOf(pending))
+    if (this.roleOf(machine) !== undefined || this.abstract.isProposed(version)) return {}
+    return { leads: epochOf(version), proposed: [version], reconfigs: [{ version, ...listRoles(pending!) }] }
   }
 
   private roleOf(machine: Machine): Role | undefined {
@@ -177,8 +207,8 @@ export class ProofSteps {
     return this.roleOf(machine)?.leader === Number(machine.sid)
   }
 
-  private isVoter({ sid }: Machine): boolean {
-    return this.voters.includes(Number(sid))
+  private isCompared({ sid }: Machine): boolean {
+    return this.abstract.servers.includes(Number(sid))
   }
 
   private get isOver(): boolean {
@@ -194,61 +224,15 @@ export class ProofSteps {
   }
 }
 
-/** The number of writes that are forgotten at once, at least. */
-const batch = 4
-const sortsOf = new Map(zab.relations.map(({ id, sorts }) => [id, sorts]))
+/** PROOF-132: the servers that a leader says it counts for a write. The mapping verifies that by their disks. */
+function findCounted({ sid, server }: Machine, zxid: Zxid | undefined): readonly Sid[] {
+  if (zxid === undefined) return []
+  const learners = server!.status.learners.filter(({ logged }) => logged >= zxid)
+  return [sid, ...learners.map((each) => each.sid)].map(Number)
+}
 
-/**
- * The state of the proved protocol in a long run. A step takes time for each write and epoch in the state, so it forgets the
- * committed writes that all voters have on disk.
- */
-class AbstractState {
-  /** The last write that all voters had. A server that cuts an earlier write cuts this one too. */
-  floor: Zxid = 0
-  /** The last write before the epoch of `floor`. It stands for the writes with which that epoch began (PROOF-23). */
-  private beginning: Zxid = 0
-  private state: State = {}
-  private readonly mapping: Refinement
-
-  constructor(private readonly voters: readonly Sid[]) {
-    this.mapping = refinementOf(zab, voters, { epoch: majority(voters), write: majority(voters) })
-  }
-
-  /** The writes that a snapshot or a tree with this zxid stands for. With counter 0, those with which the epoch began. */
-  upTo(last: Zxid): Zxid[] {
-    return factsOf(this.state, 'history', epochOf(last)).filter((zxid) => zxid <= last)
-  }
-
-  diskOf(sid: Sid): readonly Zxid[] {
-    return factsOf(this.state, 'disk', sid)
-  }
-
-  readonly isKept = (zxid: Zxid): boolean => zxid >= this.floor || zxid === this.beginning
-
-  /** Takes the abstract steps for a step of a server, whose lists have no forgotten writes. */
-  follow(sid: Sid, seen: Observed): Departure | undefined {
-    const next = this.mapping.follow(this.state, sid, seen)
-    if (next instanceof Departure) return next
-    this.state = next
-    if (seen.committed.length > 0) this.forget(seen.committed.at(-1)!)
-    return undefined
-  }
-
-  private forget(committed: Zxid): void {
-    const disks = this.voters.map((sid) => this.diskOf(sid))
-    const shared = disks[0]!.filter((zxid, at) => zxid <= committed && disks.every((on) => on[at] === zxid))
-    if (shared.length < batch + 2) return
-    this.floor = shared.at(-1)!
-    this.beginning = shared.findLast((zxid) => epochOf(zxid) < epochOf(this.floor)) ?? 0
-    const isKeptEpoch = (epoch: number) => epoch >= epochOf(this.beginning)
-    const next: Record<string, readonly number[]> = {}
-    for (const [key, facts] of Object.entries(this.state)) {
-      const [relation, ...first] = key.split(' ')
-      const sorts = sortsOf.get(relation!)!
-      if (first.some((value, at) => sorts[at] === 'Epoch' && !isKeptEpoch(Number(value)))) continue
-      if (sorts.at(-1) === 'Zxid') next[key] = facts.filter(this.isKept)
-      else next[key] = relation === 'started' ? facts.filter(isKeptEpoch) : facts
-    }
-    this.state = next
-  }
+function listRoles({ members }: EnsembleConfig) {
+  const having = (wanted: string) =>
+    [...members].flatMap(([sid, { role }]) => (role === wanted ? [Number(sid)] : []))
+  return { participants: having('participant'), observers: having('observer') }
 }

@@ -21,7 +21,7 @@ import { service, standardSubmodels } from '../../../../spec/service/standard-se
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import { reapable } from '../../../../spec/tree/tree-model.js'
 import { ServiceDriver } from '../../../compare/service-driver.js'
-import { formatHex } from '../../../core/tree/zxid.js'
+import { epochOf, formatHex } from '../../../core/tree/zxid.js'
 import { mayBeTooLong, refusedWrite } from '../../../../spec/tree/transaction-length.js'
 import type { Transaction, Txn } from '../../../core/tree/txn.js'
 import { Commits } from './commits.js'
@@ -67,6 +67,8 @@ interface SpecOrderOptions {
 
 export class SpecOrder extends ServiceDriver {
   readonly commits = new Commits()
+  /** SERVICE-36: the epochs whose leader lacks `reconfigEnabled`. */
+  readonly epochsWithoutReconfig = new Set<number>()
   /** States by zxid, ascending: the newest is {@link state}. */
   private readonly states: Service[] = []
   private readonly connections = new Map<SessionId, number>()
@@ -228,6 +230,10 @@ export class SpecOrder extends ServiceDriver {
       )
     this.options.ordered(clientId, cxid, 0, zxid)
     const served = this.isTooLong(txn, request, connection) ? refusedWrite : request
+    if (served.op === 'reconfig') {
+      const reconfigEnabled = !this.epochsWithoutReconfig.has(epochOf(zxid))
+      this.state = { ...this.state, settings: { ...this.state.settings, reconfigEnabled } }
+    }
     this.call(connection, cxid, served, time, served.op === 'reconfig' ? decidedBy(txn) : undefined)
     for (const reply of repliesOf(this.state.outputs)) this.options.served(clientId, reply)
     if (hasEnded) this.forget(clientId)
