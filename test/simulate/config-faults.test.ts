@@ -2,6 +2,8 @@
 // runner: computes, large
 import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { MemberValidator } from '../../src/compare/traces/member-validator.js'
+import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { drawSchedule, withSomeChanges } from '../../src/simulate/ensemble/draw-schedule.js'
 import { configTypes, type Schedule, type TimedFault } from '../../src/simulate/ensemble/fault.js'
 import { type RunOptions, runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
@@ -135,6 +137,32 @@ test.serial('PROOF-83: a start stores a copied active list before it drops the p
     /PROOF-83/,
   )
 })
+
+test.serial(
+  'BROADCAST-105: only a leader without the key accepts a later version of the first list',
+  async (t) => {
+    // Server 2 leads, and stops at its activation. Server 3 never had the key, and completes the change.
+    const schedule = scripted(
+      { at: 0, fault: { type: 'disableReconfig', sid: 3, for: 8000 } },
+      { at: 0, fault: { type: 'crash', sid: 3, kind: 'kill', for: 1500 } },
+      { at: 2500, fault: { type: 'unwritableLists', sid: 2, lists: 'active', for: 4000 } },
+      reconfigure(3000, 1, 3),
+    )
+    const steps: TraceEvent[] = []
+    t.is(
+      (await run(schedule, { tracer: (event) => event.server === 'server.3' && steps.push(event) }))
+        .violation,
+      undefined,
+    )
+    const begins = steps.findIndex(({ subsystem }) => subsystem === 'leader')
+    Object.assign(steps[begins]!.input, { reconfigEnabled: true })
+    const validator = new MemberValidator()
+    let rule: string | undefined
+    for (const event of steps.slice(steps.slice(0, begins).findLastIndex(({ seq }) => seq === 1)))
+      rule ??= validator.accept(event)?.rule
+    t.is(rule, 'BROADCAST-68')
+  },
+)
 
 test('every eighth seed adds faults of configurations to its other faults, and a file keeps them', (t) => {
   const long = { ...size, duration: 600_000 }

@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { LeaderDuties } from './deadlines/leader-duties.js'
 import { hasVersions } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
-import { reconfigOf, beginLeader, type LeaderTurn, type SpecLeader } from './spec-leader.js'
+import { reconfigOf, beginLeader, countVersion, type LeaderTurn, type SpecLeader } from './spec-leader.js'
 import { RejectionError, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 import type {
@@ -43,7 +43,7 @@ export class LeaderValidator {
 
   /** @param ensemble the members in the trace's last election */
   constructor(
-    begins: LeaderBegins,
+    private readonly begins: LeaderBegins,
     ensemble: EnsembleInput,
     private readonly coverage?: Coverage,
   ) {
@@ -154,7 +154,7 @@ export class LeaderValidator {
         return [{ type: 'SYNCHRONIZED', to: from, fuzzy: [] }]
       case 'FOLLOWERINFO':
       case 'OBSERVERINFO': {
-        const version = this.isVersioned ? { configVersion: Number(input.configVersion ?? 0) } : {}
+        const version = this.isVersioned ? countVersion(input, this.begins, this.spec.context) : {}
         return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch, ...version }]
       }
       case 'ACKEPOCH':

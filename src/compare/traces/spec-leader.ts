@@ -7,7 +7,7 @@ import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/broadcast/leader-context.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
-import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
+import { counterOf, lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
 import { hasVersions, membersAtFirst, membersIn, peerAtFirst } from './ensemble-input.js'
 import type { EnsembleInput, LeaderBegins, MemberList } from '../../server/trace/member-input.js'
@@ -111,6 +111,17 @@ const joined = (turns: readonly LeaderTurn[]): LeaderTurn => ({
   notes: turns.flatMap(({ notes }) => notes),
   transitions: turns.flatMap(({ transitions }) => transitions),
 })
+
+/** A learner's version for the spec. A leader without `reconfigEnabled` may accept a later one of a first list (BROADCAST-105). */
+export function countVersion(
+  { configVersion = 0n }: { readonly configVersion?: bigint },
+  { reconfigEnabled }: LeaderBegins,
+  { ensemble }: LeaderContext,
+): { readonly configVersion: number } {
+  const version = Number(configVersion)
+  const isAccepted = reconfigEnabled === false && counterOf(version) === 0
+  return { configVersion: isAccepted ? Math.min(version, ensemble.version ?? 0) : version }
+}
 
 /** RECONFIGURATION-20: turns the server's proposal of new members into the spec's RECONFIG event. */
 export const reconfigOf = ({ lastProposed }: LeaderContext, list: MemberList): LeaderEvent => ({

@@ -46,7 +46,7 @@ export function traceBeginning(
       currentEpoch,
       lastZxid,
       ...(config.reconfigEnabled || isFromReconfig(seen)
-        ? { configVersion: version, seenVersion: seen.version ?? 0n }
+        ? { configVersion: version, seenVersion: seen.version ?? 0n, reconfigEnabled: config.reconfigEnabled }
         : {}),
       ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}),
     },

@@ -49,6 +49,7 @@ export interface LearnerStart {
 type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid' | 'configVersion'> & {
   /** The version of its seen configuration. A leader with a static list has neither version. */
   readonly seenVersion?: bigint
+  readonly reconfigEnabled?: boolean
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync?: boolean
 }

@@ -116,6 +116,8 @@ export interface LearnerBegins extends RoleBegins {
 export interface LeaderBegins extends RoleBegins {
   readonly committed: readonly { readonly zxid: Zxid; readonly count: number }[]
   readonly seenVersion?: bigint
+  /** Present with the versions. Earlier traces have versions only if it is true. */
+  readonly reconfigEnabled?: boolean
   readonly forceSnapSync?: boolean
 }
 
