@@ -139,7 +139,7 @@ export class Configuration {
       this.see(text)
     } catch (error) {
       // The file may be in place, although its zxid now goes to the refusal.
-      this.store(() => this.options.files?.dropPending())
+      this.store(() => this.options.files?.dropSeen())
       throw error
     }
   }
@@ -159,8 +159,8 @@ export class Configuration {
     const next = this.adopts(sent) && versionOf(sent) > this.version ? sent : this.current
     if (configText(next) === configText(this.seen)) return
     const { files } = this.options
-    if (next === this.current) files?.dropPending()
-    else files?.keepPending(next)
+    if (next === this.current) files?.dropSeen()
+    else files?.keepSeen(next)
     this.proposed = next
     this.changed(false)
   }
@@ -220,7 +220,7 @@ export class Configuration {
     const { files, logger, isVersioned } = this.options
     this.store(() => {
       files?.keepActive(ensemble)
-      if (versionOf(ensemble) >= versionOf(this.seen)) files?.dropPending()
+      if (versionOf(ensemble) >= versionOf(this.seen)) files?.dropSeen()
       this.current = ensemble
       this.sameVotersVersion = 0n
       logger.info({}, `ensemble configuration ${this.version.toString(16)} activated`)

@@ -121,7 +121,7 @@ export class StoredLists {
     if (this.written.size > 0) this.change(listFiles.active, () => disk.fsyncFolder(dataDir))
     // PROOF-83: a pending list stays until the newer active one of `zoo.cfg` is stored.
     if (row === 'current' && pending === undefined) this.writeActive(active)
-    if (pending === undefined) this.dropPending()
+    if (pending === undefined) this.dropSeen()
     else this.writePending(pending)
     if (this.written.size > 0 || this.overridden > 0n || versionOf(active) > 0n) this.writeActive(active)
     if (versionOf(active) > versionOf(listed)) this.copies?.writeActive(active)
@@ -130,7 +130,7 @@ export class StoredLists {
   }
 
   /** RECONFIGURATION-22 */
-  keepPending(list: EnsembleConfig): void {
+  keepSeen(list: EnsembleConfig): void {
     assert(
       versionOf(list) > versionOf(this.active),
       'RECONFIGURATION-83',
@@ -141,7 +141,7 @@ export class StoredLists {
     this.writePending(list)
   }
 
-  dropPending(): void {
+  dropSeen(): void {
     this.copies?.writePending(undefined)
     if (this.written.has(listFiles.pending)) this.remove(listFiles.pending)
     this.pending = undefined

@@ -57,9 +57,9 @@ test('BROADCAST-100: each change of the lists is durable when it returns', (t) =
   const lists = open(disk, '1')
   t.deepEqual(disk.list('/data'), [], 'a static list needs no file')
   for (const change of [
-    () => lists.keepPending(list('1 2 @1.1')),
-    () => lists.keepPending(list('1 3 @2.1')),
-    () => lists.dropPending(),
+    () => lists.keepSeen(list('1 2 @1.1')),
+    () => lists.keepSeen(list('1 3 @2.1')),
+    () => lists.dropSeen(),
     () => lists.keepActive(list('1x 2 3 @3.1')),
   ]) {
     change()
@@ -72,7 +72,7 @@ test('RECONFIGURATION-53: a choice survives a crash at each step, and counts onc
   for (const part of [0, 0.99])
     for (let step = 1, isDone = false; !isDone; step++) {
       const disk = grown()
-      open(disk, '1').keepPending(list(data.logged))
+      open(disk, '1').keepSeen(list(data.logged))
       put(disk, 'ensemble.override', '')
       let [left, crashed] = [step, disk]
       disk.fault = () => void (--left === 0 && (crashed = powerOff(disk, part)))
@@ -98,7 +98,7 @@ test('RECONFIGURATION-52: a pending list beside zoo.cfg is taken over once, and 
   const start = () => open(disk, '1 2 @1.0', { next: '1 3 @1.1' })
   t.deepEqual(start().pending, list('1 3 @1.1'))
   t.deepEqual(start().pending, list('1 3 @1.1'))
-  start().dropPending()
+  start().dropSeen()
   t.is(start().pending, undefined)
 })
 
@@ -162,12 +162,12 @@ test('RECONFIGURATION-83: assertions guard the order of configurations, and thei
   configuration.open({ logged: undefined, acceptedEpoch: 1 })
   configuration.assertStored()
   fails(() => files.keepActive(list('1 @1.4')), /never goes back/)
-  fails(() => files.keepPending(list('1 @1.5')), /newer than the active/)
+  fails(() => files.keepSeen(list('1 @1.5')), /newer than the active/)
   const parts = { members: currentMembership(1n, configuration), config: defaultConfig(), logger: silent }
   const leader = new LeaderConfiguration(configuration, parts, { upToDate: new Set() })
   leader.propose(list('1 2 @1.6'))
   fails(() => leader.propose(list('1 3 @1.7')), /at most one/)
   fails(() => leader.activate(configText(list('1 @1.4'))), /activates the configuration/)
-  files.dropPending()
+  files.dropSeen()
   fails(() => configuration.assertStored(), /on disk/)
 })

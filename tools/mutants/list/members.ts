@@ -61,7 +61,7 @@ const unproved: readonly Mutant[] = [
     file: 'src/server/ensemble/configuration.ts',
     find: 'files?.keepActive(ensemble);',
     replace:
-      'if (versionOf(ensemble) >= versionOf(this.seen)) files?.dropPending(); files?.keepActive(ensemble);',
+      'if (versionOf(ensemble) >= versionOf(this.seen)) files?.dropSeen(); files?.keepActive(ensemble);',
     rules: ['RECONFIGURATION-24', 'PROOF-83'],
   },
   {

@@ -23,7 +23,7 @@ export const storedListMutants: readonly Mutant[] = [
   {
     id: 'refused-list-stays-on-disk',
     file: 'src/server/ensemble/configuration.ts',
-    find: 'this.store(() => this.options.files?.dropPending());',
+    find: 'this.store(() => this.options.files?.dropSeen());',
     replace: '',
     rules: ['RECONFIGURATION-22'],
     tests,

@@ -71,7 +71,7 @@ test('BROADCAST-100: a zoo.cfg that can’t be changed costs one warning, whose 
   for (const block of blocks) mkdirSync(block)
   const warnings: string[] = []
   const files = open(1n, file, dataDir, logMessagesTo(warnings, 'warn'))
-  files.keepPending(list(2, 1, 2, 3))
+  files.keepSeen(list(2, 1, 2, 3))
   t.is(open(1n, file, dataDir).pending?.version, 2n)
   files.keepActive(list(2, 1, 2, 3))
   t.is(warnings.length, 1)
@@ -134,7 +134,7 @@ test('a server that the configuration doesn’t list any more is told how to ret
   )
   writeFileSync(`${file}.dynamic.next`, configuration(2, 1, 2))
   t.throws(sid, undefined, 'an outdated proposal is not pending')
-  files.keepPending(list(0x2b, 1, 2))
+  files.keepSeen(list(0x2b, 1, 2))
   rmSync(`${file}.dynamic.next`)
   t.is(sid(), 2n, 'RECONFIGURATION-36: it is being added again')
 })
