@@ -1,14 +1,16 @@
 /** Simulated servers keep their members under faults of their configurations, and these faults expose servers that don't. */
 // runner: computes, large
 import test from 'ava'
-import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { ErrorCode, OpCode } from '../../spec/vocabulary/index.js'
 import { MemberValidator } from '../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { drawSchedule, withSomeChanges } from '../../src/simulate/ensemble/draw-schedule.js'
 import { configTypes, type Schedule, type TimedFault } from '../../src/simulate/ensemble/fault.js'
+import { SpecOrder } from '../../src/simulate/ensemble/oracle/spec-order.js'
 import { type RunOptions, runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
-import type { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
+import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
+import { reconfigOf } from '../support/reconfig-requests.js'
 import { runWith } from '../support/simulation/mutated-run.js'
 
 const size = { servers: 3, observers: 0, clients: 1, duration: 20_000 }
@@ -163,6 +165,26 @@ test.serial(
     t.is(rule, 'BROADCAST-68')
   },
 )
+
+test('RECONFIGURATION-11: only a leader without the key answers an ended session with ReconfigDisabled', (t) => {
+  const ignore = () => {}
+  const { settings } = new SimulatedEnsemble(scripted()).order.state
+  const order = new SpecOrder({
+    settings,
+    requestOf: () => reconfigOf({}),
+    ordered: ignore,
+    served: ignore,
+    ended: ignore,
+  })
+  const refuse = (zxid: bigint) =>
+    order.take({
+      header: { clientId: 1n, cxid: 1, zxid, time: 0, type: OpCode.error },
+      txn: { op: 'error', err: ErrorCode.ReconfigDisabled },
+    })
+  order.epochsWithoutReconfig.add(1)
+  t.notThrows(() => refuse(0x1_0000_0001n))
+  t.throws(() => refuse(0x2_0000_0001n), { message: /has not requested it/ })
+})
 
 test('every eighth seed adds faults of configurations to its other faults, and a file keeps them', (t) => {
   const long = { ...size, duration: 600_000 }

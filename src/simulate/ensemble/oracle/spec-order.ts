@@ -223,17 +223,22 @@ export class SpecOrder extends ServiceDriver {
     const hasEnded = this.options.settings.localSessions && !this.connections.has(clientId)
     if (hasEnded && request !== undefined) this.revive(clientId, time)
     const connection = this.connections.get(clientId)
+    // RECONFIGURATION-11: a leader without the key refuses a reconfig before it checks the session.
+    const reconfigEnabled = !this.epochsWithoutReconfig.has(epochOf(zxid))
+    const refusal = request?.op === 'reconfig' && !reconfigEnabled ? refusalOf(txn) : 0
+    if (refusal === ErrorCode.ReconfigDisabled && connection === undefined) {
+      this.options.ordered(clientId, cxid, refusal, zxid)
+      return this.skipTo(zxid)
+    }
     if (request === undefined || connection === undefined)
       throw new Violation(
         'SERVICE-12',
         `${txn.op} ${formatHex(zxid)}: session ${formatHex(clientId)} has not requested it`,
       )
-    this.options.ordered(clientId, cxid, 0, zxid)
+    this.options.ordered(clientId, cxid, refusal, zxid)
     const served = this.isTooLong(txn, request, connection) ? refusedWrite : request
-    if (served.op === 'reconfig') {
-      const reconfigEnabled = !this.epochsWithoutReconfig.has(epochOf(zxid))
+    if (served.op === 'reconfig')
       this.state = { ...this.state, settings: { ...this.state.settings, reconfigEnabled } }
-    }
     this.call(connection, cxid, served, time, served.op === 'reconfig' ? decidedBy(txn) : undefined)
     for (const reply of repliesOf(this.state.outputs)) this.options.served(clientId, reply)
     if (hasEnded) this.forget(clientId)
