@@ -9,6 +9,9 @@ import {
   snappyBlocks,
   snappyHeader,
 } from '../../../src/server/storage/snapshot/snapshot-compression.js'
+import { DataTree } from '../../../src/core/tree/data-tree.js'
+import { readSnapshot, snapshotChunks } from '../../../src/server/storage/snapshot/read-snapshot.js'
+import { saveSnapshot } from '../../../src/server/storage/snapshot/snapshot-file.js'
 import { isReadableSnapshot } from '../../../src/server/storage/purge.js'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
@@ -82,3 +85,19 @@ test('a snappy stream restores its input, however it is split', (t) => {
   for (const bad of [Buffer.from('no stream'), Buffer.concat([snappyHeader, Buffer.from([0, 0, 0, 9, 1])])])
     t.throws(() => [...readSnappyStream([bad], nodeCompression)])
 })
+
+for (const method of ['checked', 'gz', 'snappy'] as const)
+  test(`BROADCAST-58: a snapshot in ${method} has no write after the zxid of its name`, async (t) => {
+    const [disk, tree] = [new FileDisk(), new DataTree()]
+    const place = {
+      disk,
+      clock: new SystemClock(),
+      compression: nodeCompression,
+      method,
+      folder: temporaryFolder(t),
+    }
+    const saved = saveSnapshot(place, tree, [])
+    const header = { clientId: 1n, cxid: 1, zxid: 1n, time: 0, type: 5 }
+    tree.apply({ header, txn: { op: 'setData', path: '/', data: null, version: 1 } }, () => {})
+    t.is(readSnapshot(snapshotChunks(disk, (await saved)!, nodeCompression), {}, 0n).tree.get('/')!.mzxid, 0n)
+  })

@@ -16,14 +16,16 @@ function methodOf(name: string): CompressionMethod {
   return name.endsWith('.snappy') ? 'snappy' : 'checked'
 }
 
-/** Compresses a snapshot chunk by chunk. */
+/** Compresses a snapshot chunk by chunk. It yields nothing before the first chunk, which freezes the tree (BROADCAST-58). */
 export function* compressed(
   chunks: Iterable<Buffer>,
   method: CompressionMethod,
   compression: Compression,
 ): Generator<Buffer> {
-  if (method === 'snappy') yield snappyHeader
+  let isFirst = true
   for (const chunk of chunks) {
+    if (isFirst && method === 'snappy') yield snappyHeader
+    isFirst = false
     if (method === 'checked') yield chunk
     else yield method === 'gz' ? compression.gzip(chunk) : snappyBlocks(chunk, compression)
   }
