@@ -1,4 +1,5 @@
-/** Warns that this server can't follow its leader, because it has accepted a later epoch (BROADCAST-26, RESTORATION-46). */
+/** Warns that this server can't follow its leader, because of the leader's epoch (BROADCAST-26, BROADCAST-67, RESTORATION-46). */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
@@ -12,7 +13,7 @@ const maxTries = 3
 const period = 60_000
 
 export class EpochRefusals {
-  /** Whether this server has refused the same outdated epoch at least `maxTries` times in a row. */
+  /** Whether the next attempt would end in the same refusal. */
   isLasting = false
   private offered = 0
   private times = 0
@@ -45,6 +46,21 @@ export class EpochRefusals {
       now,
       { leader: String(leader), epoch, acceptedEpoch: epochs.accepted, zxid: formatHex(zxid) },
       epochOf(zxid) > epoch ? this.ofData(leader) : ofEpoch(leader),
+    )
+  }
+
+  /** This server has left its leader at a packet with a zxid. */
+  leftAt(zxid: Zxid, leader: bigint): void {
+    if (epochOf(zxid) <= this.offered) return
+    this.isLasting = true
+    const now = this.clock.elapsed()
+    this.warnings.tick(now)
+    this.warnings.write(
+      'behind',
+      now,
+      { leader: String(leader), epoch: this.offered, zxid: formatHex(zxid) },
+      `this server can't follow the leader, server ${leader}, because the leader's data are of a later epoch than the one that it leads. ` +
+        'Probably a backup was restored on a running Apache server. Save the leader’s data with zoospec backup, stop all servers, and run zoospec restore in the dataDir of each',
     )
   }
 

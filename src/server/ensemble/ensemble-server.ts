@@ -171,6 +171,7 @@ export class EnsembleServer implements MemberContext {
         logged: this.data.loggedConfiguration,
         acceptedEpoch: this.epochs.accepted,
       })
+      await this.data.epochs.saveMissing()
       await this.data.saveFirstSnapshot()
       // ENSEMBLE-44: a server takes part in elections only after a successful start.
       const decided = (leader: bigint) => {
@@ -387,7 +388,7 @@ export class EnsembleServer implements MemberContext {
       core.tick(heardUntil)
       core.flush()
     })
-    if (this.search.isInVain) this.step({ type: 'LOOKED_IN_VAIN' })
+    if (this.search.isInVain && !this.data.isUnknown) this.step({ type: 'LOOKED_IN_VAIN' }) // SERVICE-80
   }
 
   private readonly mayIntervene = (): boolean => this.outside.mayIntervene?.() ?? true

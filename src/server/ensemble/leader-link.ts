@@ -183,6 +183,10 @@ export class LeaderLink {
       if (message.type === 'LEADERINFO')
         this.parts.aheadOfLeader.proposed(message.epoch, this.leader, this.parts.data)
       this.listener.received(message)
+      if (!this.isOver) continue
+      const zxid =
+        'transaction' in message ? message.transaction.header.zxid : 'zxid' in message ? message.zxid : 0n
+      this.parts.aheadOfLeader.leftAt(zxid, this.leader)
     }
   }
 

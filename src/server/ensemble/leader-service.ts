@@ -1,6 +1,5 @@
 /** Runs the leader core (`src/core/broadcast`) on learners' connections, the disk and the clients. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import { AssertionError } from '../../core/assert.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
@@ -366,9 +365,7 @@ export class LeaderService implements Role {
         this.parts.fail(error)
       }
     }
-    const failed = (error: unknown): void =>
-      error instanceof AssertionError ? this.parts.fail(error) : this.logFailed(String(error))
-    this.parts.data.busy(write.then(written, failed))
+    this.parts.data.busy(write.then(written, (error: unknown) => this.parts.fail(error))) // BROADCAST-66
   }
 
   /** Runs after each event: drops overloaded learners, retries queued writes, and sends the replies to clients. */

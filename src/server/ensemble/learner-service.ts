@@ -3,7 +3,6 @@
  * effects on the leader's connection, the disk and the clients.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import { AssertionError } from '../../core/assert.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LearnerCore } from '../../core/broadcast/learner-core.js'
 import type { Forwarded, LearnerEvent } from '../../core/broadcast/learner-event.js'
@@ -276,9 +275,7 @@ export class LearnerService implements Role, LeaderListener {
   private durably<T>(write: Promise<T>, report: LearnerEvent | ((result: T) => LearnerEvent)): void {
     const written = (result: T): void =>
       this.link.proceed(() => this.step(typeof report === 'function' ? report(result) : report))
-    const failed = (error: unknown): void =>
-      error instanceof AssertionError ? this.parts.fail(error) : this.logFailed(String(error))
-    this.parts.data.busy(write.then(written, failed))
+    this.parts.data.busy(write.then(written, (error: unknown) => this.parts.fail(error))) // BROADCAST-66
   }
 
   flush(): void {

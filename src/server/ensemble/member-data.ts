@@ -7,6 +7,8 @@ import { CommittedLog } from '../../core/broadcast/committed-log.js'
 import type { Truncated } from '../../core/broadcast/truncated.js'
 import type { DatabaseAfter } from '../../core/broadcast/leaving.js'
 import { unknownZxid } from '../../core/election/vote.js'
+import { AssertionError } from '../../core/assert.js'
+import { reasonOf, StorageError } from '../storage/errors.js'
 import { EpochFiles } from '../storage/epoch-files.js'
 import { installRestored, installSnapshot } from '../storage/snapshot/install-snapshot.js'
 import { keepAll, keepLater, reportDropped } from '../storage/log/keep-dropped.js'
@@ -99,6 +101,11 @@ export class MemberData {
     this.needsSnapshot = false
   }
 
+  /** ELECTION-22: whether the tree is empty because the disk may be lost. */
+  get isUnknown(): boolean {
+    return this.tree.lastProcessedZxid === unknownZxid
+  }
+
   /** The end of the history that is applied. */
   get newest(): { readonly lastZxid: Zxid; readonly recent: readonly Transaction[] } {
     return { lastZxid: this.tree.lastProcessedZxid, recent: this.committedLog.toArray() }
@@ -148,7 +155,7 @@ export class MemberData {
     if (!this.hasGap) return
     const saved = this.directory.begin(true, this.tree, this.sessionEntries())
     this.busy(saved.catch(() => {}))
-    await saved
+    await this.explained("can't write a snapshot", this.directory.folders.snapshots, saved)
     this.hasGap = false
   }
 
@@ -196,7 +203,11 @@ export class MemberData {
   }
 
   /** BROADCAST-41: truncates the log, and reloads the rest. */
-  async truncate(zxid: Zxid): Promise<Truncated> {
+  truncate(zxid: Zxid): Promise<Truncated> {
+    return this.explained("can't truncate the log", this.directory.folders.logs, this.cutLog(zxid))
+  }
+
+  private async cutLog(zxid: Zxid): Promise<Truncated> {
     const { disk } = this.options.outside
     await this.directory.suspend()
     const transactions = await keepLater({ ...this.directory.place, folders: this.directory.folders }, zxid)
@@ -238,7 +249,15 @@ export class MemberData {
   }
 
   /** BROADCAST-45, RESTORATION-22: replaces all data on disk, the log too, by a snapshot of the tree. */
-  async installSnapshot(): Promise<void> {
+  installSnapshot(): Promise<void> {
+    return this.explained(
+      "can't store the leader's snapshot",
+      this.directory.folders.snapshots,
+      this.replaceFiles(),
+    )
+  }
+
+  private async replaceFiles(): Promise<void> {
     await this.directory.suspend()
     const { folders } = this.directory
     const isLoss = this.replaced !== undefined && lacks(this.tree, this.replaced)
@@ -289,6 +308,20 @@ export class MemberData {
   async close(): Promise<void> {
     await Promise.all(this.effects)
     await this.directory.close()
+  }
+
+  /** Adds the place and the advice to an error of the disk. */
+  private async explained<T>(problem: string, folder: string, work: Promise<T>): Promise<T> {
+    try {
+      return await work
+    } catch (error) {
+      if (error instanceof StorageError || error instanceof AssertionError) throw error
+      throw new StorageError(
+        folder,
+        `${problem} (${reasonOf(error)})`,
+        'Free or repair the disk, then restart the server',
+      )
+    }
   }
 
   private use(tree: DataTree, sessions: Map<SessionId, number>): void {

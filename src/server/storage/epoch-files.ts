@@ -41,6 +41,12 @@ export class EpochFiles {
     )
   }
 
+  /** BROADCAST-14: writes the epochs that `load` has inferred. Otherwise a truncated log would lower them. */
+  async saveMissing(): Promise<void> {
+    for (const which of ['accepted', 'current'] as const)
+      if (this[which] > 0 && this.read(which) === undefined) await this.write(which, this[which])
+  }
+
   /** Durable once it resolves. */
   async writeAccepted(epoch: number): Promise<void> {
     assert(epoch >= this.accepted, 'BROADCAST-79', 'the accepted epoch never goes back')
