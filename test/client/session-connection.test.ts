@@ -1,7 +1,7 @@
 /** The rules of the client, one by one, against a server that does as the test says. */
 // runner: computes
 import test from 'ava'
-import type { Request } from '../../spec/vocabulary/index.js'
+import { ErrorCode, type Request, Xid } from '../../spec/vocabulary/index.js'
 import { ScriptedServer } from './scripted-server.js'
 
 const write = (path: string): Request => ({ op: 'delete', path, version: -1 })
@@ -78,6 +78,22 @@ test('CLIENT-18: a client whose identity is refused closes, and says why to ever
   server.ask(read('/b'))
   t.deepEqual(server.log, ['close', 'delete /a: AuthFailed none', 'closed', 'exists /b: AuthFailed none'])
 })
+
+for (const op of ['auth', 'setWatches', 'ping'] as const)
+  test(`CLIENT-41: after ThrottledOp for its ${op}, a client reconnects at growing intervals`, (t) => {
+    const server = connected({ identities: [{ scheme: 'digest', credentials: Buffer.from('a:b') }] })
+    server.watched = { persistent: ['/a'], recursive: [] }
+    const pauses = [1, 2, 3].map(() => {
+      const began = server.now()
+      server.received()
+      server.fail(Xid[op], ErrorCode.ThrottledOp)
+      server.passUntil('open')
+      server.welcome(7n)
+      t.deepEqual(server.received(), ['auth', 'setWatches2'])
+      return server.now() - began
+    })
+    t.deepEqual(pauses, [50, 100, 200])
+  })
 
 test('CLIENT-20: a client that is quiet pings', (t) => {
   const server = connected()

@@ -66,3 +66,18 @@ test('a recursive watch hears of every znode below, once', async (t) => {
   watched.missed()
   t.deepEqual(heard, ['/ missed', '/a missed', '/b missed'])
 })
+
+test('CLIENT-40: a refused recursive watch leaves the path’s other watch in place, and is asked for again', async (t) => {
+  const sent: string[] = []
+  const watched = new WatchedPaths(async (_, { op }) => {
+    if (sent.push(op) === 2) throw new Error('throttled')
+  })
+  let heard = 0
+  await watched.add('/a', 'persistent', () => heard++)
+  await t.throwsAsync(watched.add('/a', 'recursive', () => t.fail()))
+  await watched.add('/a', 'persistent', () => heard++)
+  watched.notify(event('NodeDataChanged', '/a'))
+  t.is(heard, 2)
+  await watched.add('/a', 'recursive', () => {})
+  t.deepEqual(sent, ['addWatch', 'addWatch', 'addWatch', 'removeWatches'])
+})

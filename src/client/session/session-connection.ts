@@ -49,6 +49,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   private splitter = new FrameSplitter(maxFrameLength)
   private lastZxid = 0n
   private failures = 0
+  /** The connections in a row that `ownRequestFailed` has ended. A welcome doesn't reset their backoff. */
+  private failedOwnRequests = 0
   private staysAtServer = false
   private readonly handshake: SessionHandshake
   /** The one thing that the client does later: the next attempt, or a check of the connection. */
@@ -367,10 +369,14 @@ export class SessionConnection implements SessionContext, LoginHost {
   private readReply(reader: JuteReader): void {
     const { xid, zxid, err } = readReplyHeader(reader)
     if (xid === Xid.notification) return this.events.notified(readWatcherEvent(reader)) // CLIENT-43
+    const isLogin = xid === saslXid || xid === Xid.auth
+    if (isLogin ? err === ErrorCode.ThrottledOp : xid < 0 && err !== ErrorCode.Ok)
+      return this.ownRequestFailed(err)
     if (xid === saslXid) return this.login.answered(err, reader)
     if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
     this.failures = 0
     if (zxid > this.lastZxid) this.lastZxid = zxid
+    if (xid !== Xid.setWatches) this.failedOwnRequests = 0
     if (xid === Xid.ping) return this.readPing()
     if (xid === Xid.setWatches) this.writer.answeredWatches()
     if (xid < 0) return
@@ -385,6 +391,13 @@ export class SessionConnection implements SessionContext, LoginHost {
     const reply = { xid, zxid, err, ...result }
     this.requests.answer(reply)
     this.quorumLease?.answered(reply)
+  }
+
+  /** CLIENT-41: the next connection sends identities and watches again. A failed ping renews no lease. */
+  private ownRequestFailed(err: number): void {
+    if (endings.has(err) && !this.isOnlyForReads()) this.endLeases('the session has ended')
+    this.failures = ++this.failedOwnRequests
+    this.giveUp(`it has answered with error ${err}`)
   }
 
   /** CLIENT-20, CLIENT-21, CLIENT-26: pings, or abandons a silent server. @param standstill this process's pause, in ms */

@@ -25,6 +25,8 @@ class WatchedPath {
   readonly listeners = new Map<Listener, WatchMode>()
   /** Whether the server has yet to answer the first request for the path. */
   isNew = false
+  /** Whether the request that makes the watch recursive has failed. The server may have either mode then. */
+  needsUpgrade = false
 
   /**
    * @param mode at the server: recursive once any listener has needed it
@@ -60,18 +62,16 @@ export class WatchedPaths {
       watchedPath = new WatchedPath(mode, this.ask(path, mode))
       watchedPath.isNew = true
       this.table.set(path, watchedPath)
-    } else if (mode === 'recursive' && watchedPath.mode !== mode) {
-      watchedPath.mode = mode
-      watchedPath.added = this.ask(path, mode)
-      // A 3.9 server keeps the persistent watch beside the recursive one. Older servers replace it, and refuse this removal.
-      this.drop(path, WatcherType.persistent)
-    }
+    } else if (mode === 'recursive' && (watchedPath.mode !== mode || watchedPath.needsUpgrade))
+      this.upgrade(path, watchedPath)
     watchedPath.listeners.set(listener, mode)
     try {
       await watchedPath.added
       watchedPath.isNew = false
     } catch (error) {
-      if (this.table.get(path) === watchedPath) this.table.delete(path)
+      // Other listeners may rely on another request, which has succeeded.
+      watchedPath.listeners.delete(listener)
+      if (watchedPath.listeners.size === 0 && this.table.get(path) === watchedPath) this.table.delete(path)
       throw error
     }
     const isAlone = watchedPath.listeners.size === 1 && watchedPath.listeners.get(listener) === 'persistent'
@@ -118,6 +118,21 @@ export class WatchedPaths {
     whole.listeners.set(watched, 'persistent')
     this.table.set(path, whole)
     return whole
+  }
+
+  private upgrade(path: string, watchedPath: WatchedPath): void {
+    const { added } = watchedPath
+    watchedPath.mode = 'recursive'
+    watchedPath.needsUpgrade = false
+    watchedPath.added = this.ask(path, 'recursive').then(
+      // A 3.9 server keeps the persistent watch beside the recursive one. Older servers replace it, and refuse this removal.
+      () => this.table.get(path) === watchedPath && this.drop(path, WatcherType.persistent),
+      (error: unknown) => {
+        watchedPath.added = added
+        watchedPath.needsUpgrade = true
+        throw error
+      },
+    )
   }
 
   private ask(path: string, mode: WatchMode): Promise<unknown> {

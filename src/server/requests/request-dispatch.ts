@@ -32,6 +32,14 @@ import { SaslRequests, type SaslCallback } from './sasl-requests.js'
 
 const noBytes = Buffer.alloc(0)
 
+/** WIRE-80: clients take any error of these for the end of their session, or ignore it. */
+const neverThrottled: ReadonlySet<number> = new Set([
+  OpCode.ping,
+  OpCode.closeSession,
+  OpCode.auth,
+  OpCode.sasl,
+])
+
 export class RequestDispatch {
   private readonly parts: ServerParts
   private readonly reader = new JuteReader(Buffer.alloc(0))
@@ -134,7 +142,7 @@ export class RequestDispatch {
     const reader = this.reader.reset(frame, 0, frame.length)
     const xid = reader.int()
     const type = reader.int()
-    if (type === OpCode.ping || type === OpCode.closeSession) return false
+    if (neverThrottled.has(type)) return false
     const reply = { xid, zxid: this.parts.state.lastZxid, err: ErrorCode.ThrottledOp }
     this.context.trace?.request(connection, xid, type, undefined)
     this.replies.answer(this.ready(connection, type, reply))

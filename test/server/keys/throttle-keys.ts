@@ -75,6 +75,9 @@ export const throttleKeys: Effects = {
     t.deepEqual([throttled.value, throttleWaits.value], [1, 1])
     t.deepEqual(late(get('/'), 'throttled_op_wait_time=100').errors, [ErrorCode.Ok])
     t.deepEqual(late({ op: 'ping' }, 'throttled_op_wait_time=99').errors, [ErrorCode.Ok], 'WIRE-80')
+    const auth = { op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('a:b') } as const
+    for (const request of [auth, { op: 'sasl', token: Buffer.alloc(0) } as const])
+      t.deepEqual(late(request, 'throttled_op_wait_time=99').errors, late(request).errors)
   },
   async request_stale_latency_check(t) {
     t.deepEqual(late(get('/'), 'request_stale_latency_check=true').bench.ended, [2])
