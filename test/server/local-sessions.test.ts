@@ -198,12 +198,12 @@ for (const sid of both) {
   })
 }
 
-test('SESSION-95: a leader accepts writes of sessions that may be local to their server, and of no others', (t) => {
+test('SESSION-95: a leader accepts writes of sessions that may be local to another server, and of no others', (t) => {
   const replicas = new Replicas(2, kept)
   const idOf = (sid: number) => (BigInt(sid) << 56n) + 5n
   const check = (sid: number, through: number) => sessions(replicas, 1).check(idOf(sid), BigInt(through))
-  t.deepEqual([check(2, 2), check(3, 3)], [ErrorCode.Ok, ErrorCode.Ok])
-  t.deepEqual([check(1, 1), check(1, 2), check(2, 3), check(2, 1)], Array(4).fill(ErrorCode.SessionExpired))
+  t.deepEqual([check(2, 2), check(4, 3), check(2, 258)], Array(3).fill(ErrorCode.Ok))
+  t.deepEqual([check(1, 1), check(1, 2), check(2, 1)], Array(3).fill(ErrorCode.SessionExpired))
 })
 
 test('SESSION-71: a standalone server has no local sessions, whatever its configuration says', async (t) => {

@@ -196,12 +196,13 @@ export class SessionRequests {
   }
 
   /**
-   * The leader's session check for a write (SESSION-51). It accepts an unknown session that may be local to the forwarding
+   * The leader's session check for a write (SESSION-51). It accepts an unknown session that may be local to another
    * server (SESSION-95). Such a session gets no ephemeral, because no closeSession transaction would delete it (SESSION-99).
    */
   private errorOf(session: TrackedSession, { sid }: EnsembleMember, wantsToOwn: boolean): number {
     if (!session.isLocal && session.state !== 'ended') return session.check(sid)
-    const mayBeLocal = this.kind !== 'global' && creatorOf(session.id) === sid
+    const mayBeLocal =
+      this.kind !== 'global' && (creatorOf(session.id) === this.leader.sid) === (sid === this.leader.sid)
     return mayBeLocal && !wantsToOwn ? ErrorCode.Ok : ErrorCode.SessionExpired
   }
 

@@ -235,13 +235,13 @@ export class SessionTracker implements LifeContext {
   }
 
   /**
-   * SESSION-95: whether a session that isn't global passes as a local session of the server `viaSid`. That server must have
-   * created it: the top byte of an id is its creator's sid. This server can look up its own local sessions, and has to
-   * trust another server about that one's.
+   * SESSION-95: whether a session that isn't global passes as a local one. This server can look up its own local sessions.
+   * It has to trust the server `viaSid` about any other, which may belong to an observer behind that server.
    */
   private isLocal(id: SessionId, viaSid: bigint): boolean {
-    if (this.local === undefined || BigInt.asUintN(64, id) >> 56n !== viaSid) return false
-    return !this.ids.isOwn(id) || this.local.isOpen(id)
+    if (this.local === undefined) return false
+    const isForwarded = !this.ids.isOwn(BigInt.asIntN(64, viaSid << 56n))
+    return isForwarded ? !this.ids.isOwn(id) : this.local.isOpen(id)
   }
 
   private step(session: Session, event: LifeEvent): void {

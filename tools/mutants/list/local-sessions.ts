@@ -31,8 +31,8 @@ export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'any-unknown-session-writes',
     file: 'src/core/session/session-tracker.ts',
-    find: '|| BigInt.asUintN(64, id) >> 56n !== viaSid',
-    replace: '',
+    find: 'isForwarded ? !this.ids.isOwn(id) :',
+    replace: 'isForwarded ? true :',
     rules: ['SESSION-95'],
     tests,
   },
