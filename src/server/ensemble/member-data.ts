@@ -171,6 +171,8 @@ export class MemberData {
   /** While clients are served, snapshots read the sessions from `entries`, the core's session tracker. */
   serveSessions(entries: () => readonly SessionEntry[]): void {
     this.entries = entries
+    // A restart from the leader's fuzzy snapshot would see the same differences.
+    if (this.tree.digest?.endMixture() === true) this.directory.housekeeping.makeSnapshotDue()
     reportUnknownAcls(this.tree, this.options.logger)
   }
 
@@ -244,6 +246,7 @@ export class MemberData {
 
   /** Replaces the tree in memory by the received snapshot. */
   takeSnapshot({ tree, sessions }: SnapshotIntake): void {
+    tree.digest?.beginMixture()
     this.committedLog.clear()
     this.use(tree, new Map(sessions))
   }

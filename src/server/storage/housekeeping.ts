@@ -60,6 +60,11 @@ export class Housekeeping {
     void this.saving.run(() => this.savePeriodic())
   }
 
+  /** The next logged transaction starts a snapshot. */
+  makeSnapshotDue(): void {
+    this.due = 0
+  }
+
   /** Writes a snapshot at once, after one that is under way. @returns its path; undefined if it was cancelled */
   async takeSnapshot(): Promise<string | undefined> {
     while (this.saving.isRunning) await this.saving.ended

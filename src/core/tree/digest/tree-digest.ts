@@ -37,6 +37,8 @@ export class TreeDigest {
   readonly history: ZxidDigest[] = []
   /** The digest that a snapshot has for a later transaction: until then the tree is a mixture. */
   private awaited: ZxidDigest | undefined
+  /** Set while the tree may have parts of later transactions: whether a digest has differed meanwhile. */
+  private mixture: { hasDiffered: boolean } | undefined
   readonly sum = new Sum()
   /** The next zxid whose digest may be kept. */
   private nextKept = 0n
@@ -79,6 +81,18 @@ export class TreeDigest {
     else this.compare(zxid, halvesOf(found.digest))
   }
 
+  /** FILES-46: a leader's snapshot may have parts of the transactions that follow it, whose digests then prove nothing. */
+  beginMixture(): void {
+    this.mixture = { hasDiffered: false }
+  }
+
+  /** Those transactions are applied. A real difference shows at the next one. @returns whether a digest has differed */
+  endMixture(): boolean {
+    const hasDiffered = this.mixture?.hasDiffered === true
+    this.mixture = undefined
+    return hasDiffered
+  }
+
   /** A transaction was applied, whose record may have a digest. */
   applied(zxid: Zxid, expected: TxnDigest | undefined): void {
     const { awaited } = this
@@ -89,7 +103,7 @@ export class TreeDigest {
       return
     }
     if (expected?.version === digestVersion) this.compare(zxid, expected)
-    if (zxid >= this.nextKept) this.keep(zxid)
+    if (zxid >= this.nextKept && this.mixture?.hasDiffered !== true) this.keep(zxid)
   }
 
   private keep(zxid: Zxid): void {
@@ -100,6 +114,8 @@ export class TreeDigest {
   }
 
   private compare(zxid: Zxid, { high, low }: Halves): void {
-    if (low !== this.sum.low || high !== this.sum.high) this.check.mismatch(zxid)
+    if (low === this.sum.low && high === this.sum.high) return
+    if (this.mixture === undefined) this.check.mismatch(zxid)
+    else this.mixture.hasDiffered = true
   }
 }

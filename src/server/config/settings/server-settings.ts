@@ -406,7 +406,7 @@ export const serverSettings = {
   }),
   groupCommit: flag('groupCommit.enabled', true, {
     about:
-      'Whether a leader or standalone server may delay writes by up to one fsync, so that more clients share the next one. Only zoospec has this key.',
+      'Whether a leader or standalone server may delay writes by up to one fsync, so that more clients share the next one. Only zoospec has this key. Write it as `zookeeper.groupCommit.enabled`, or Apache takes it for a quorum’s group and doesn’t start.',
   }),
   fsyncWarningThresholdMs: decodedInt('fsync.warningthresholdms', 1000, {
     about: 'Milliseconds. A slower sync of the log is reported as a warning.',
