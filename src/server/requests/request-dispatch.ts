@@ -32,7 +32,7 @@ import { SaslRequests, type SaslCallback } from './sasl-requests.js'
 
 const noBytes = Buffer.alloc(0)
 
-/** WIRE-80: clients take any error of these for the end of their session, or ignore it. */
+/** WIRE-80: clients repeat none of these after an error. */
 const neverThrottled: ReadonlySet<number> = new Set([
   OpCode.ping,
   OpCode.closeSession,
