@@ -163,3 +163,24 @@ test('SESSION-92: local sessions excuse no loss of a global one', (t) => {
   }
   t.like(shared, { expired: 2, lostLocal: 1 })
 })
+
+test('SERVICE-24, SERVICE-62: after an epoch’s first zxid a client may see the last write, but no earlier one', (t) => {
+  const { history } = client()
+  const see = (zxid: bigint) => () => history.replied({ xid: -2, zxid, err: 0 })
+  see(0x2_0000_0000n)()
+  t.notThrows(see(1n))
+  breaks(t, 'SERVICE-24', see(0n))
+})
+
+test('WIRE-80: only a write that is not committed gets ThrottledOp, and only with a throttle', (t) => {
+  const throttled = (xid: number) => ({ xid, zxid: 1n, err: ErrorCode.ThrottledOp })
+  const { history: plain, shared } = client()
+  plain.ask(1, set, 1)
+  breaks(t, 'SERVICE-26', () => plain.replied(throttled(1)))
+  const history = new ClientHistory(session, { ...shared, mayThrottle: true }, 1)
+  for (const xid of [1, 2, 3]) history.ask(xid, set, 1)
+  history.ordered(3, 0, 1n)
+  t.notThrows(() => history.replied(throttled(1)))
+  breaks(t, 'SERVICE-26', () => history.replied({ xid: 2, zxid: 1n, err: 0 }))
+  breaks(t, 'WIRE-80', () => history.replied(throttled(3)))
+})

@@ -13,10 +13,6 @@ async function three(t: ExecutionContext): Promise<SimulatedEnsemble> {
       committed: () => {},
     },
   })
-  for (const { disk } of ensemble.members) {
-    disk.makeFolder('/data')
-    disk.create('/data/initialize').close()
-  }
   ensemble.start()
   await after(ensemble, 10_000)
   t.deepEqual(roles(ensemble), ['following', 'following', 'leading'])

@@ -79,6 +79,7 @@ function applyToMachine(
   switch (fault.type) {
     case 'crash':
       member.crash(fault.kind)
+      member.editSettings(fault.settings)
       return startLater()
     case 'crashAtDisk':
       return member.crashAtDisk(fault.operation, startLater)
@@ -89,8 +90,8 @@ function applyToMachine(
       member.diskFactor = fault.factor
       return later(() => (member.diskFactor = 1))
     case 'fullDisk':
-      member.isDiskFull = true
-      return later(() => (member.isDiskFull = false))
+      member.fullFiles = fault.files ?? 'all'
+      return later(() => (member.fullFiles = undefined))
     case 'loseConfig':
       member.crash('kill')
       member.zooCfg.regenerate()
@@ -207,7 +208,7 @@ export function healAll(ensemble: SimulatedEnsemble): void {
 
 function healMachine(member: SimulatedMember): void {
   member.diskFactor = 1
-  member.isDiskFull = false
+  member.fullFiles = undefined
   setRate(member.clockError, 1, member.options.network.queue)
   member.disarm()
   member.resumeDisk()

@@ -1,7 +1,9 @@
 /** The `zoo.cfg` of simulated servers. */
 import { digestOf } from '../../../spec/acl/acl-model.js'
+import { hierarchical, type QuorumSystem } from '../../../spec/quorum/quorum.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import { behaviourOf, type ServerConfig, sessionTimeouts } from '../../server/config/config.js'
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 
 export const clientPort = 2181
 
@@ -43,6 +45,12 @@ export function configFile(
     ...others,
   }
   return [...Object.entries(keys).map(([key, value]) => `${key}=${value}`), ...lines].join('\n')
+}
+
+/** The groups and weights for the spec; undefined for majorities. */
+export function specGroups({ groups, weights }: EnsembleConfig): QuorumSystem | undefined {
+  const weigh = (sid: bigint) => ({ sid: Number(sid), weight: Number(weights.get(sid) ?? 1n) })
+  return groups.size === 0 ? undefined : hierarchical([...groups.values()].map((sids) => sids.map(weigh)))
 }
 
 /** The same configuration for the spec. */

@@ -2,6 +2,9 @@
 import type { ProbeKind } from '../liveness/probe-loads.js'
 import type { AbusiveKind } from '../overload/abusive-loads.js'
 
+/** Lines of `zoo.cfg`. */
+export type Keys = Readonly<Record<string, number | string | boolean>>
+
 /** Servers are named by their sid. All times are milliseconds. */
 export type Fault =
   /** A server is killed (`kill`), or its machine crashes (`ordered`, `scattered`: which unsynced writes survive). */
@@ -9,6 +12,8 @@ export type Fault =
       readonly type: 'crash'
       readonly sid: number
       readonly kind: 'kill' | 'ordered' | 'scattered'
+      /** Changes of its `zoo.cfg` while it is down. */
+      readonly settings?: Keys
       readonly for: number
     }
   /** All machines lose their power at once. */
@@ -43,7 +48,13 @@ export type Fault =
       readonly for: number
     }
   | { readonly type: 'slowDisk'; readonly sid: number; readonly factor: number; readonly for: number }
-  | { readonly type: 'fullDisk'; readonly sid: number; readonly for: number }
+  /** By default `all` files can't be written. `data` are those beside the log. */
+  | {
+      readonly type: 'fullDisk'
+      readonly sid: number
+      readonly files?: 'all' | 'log' | 'data'
+      readonly for: number
+    }
   /** An administrator asks for a configuration with these members. `moved`: those with other ports for servers. */
   | {
       readonly type: 'reconfigure'
@@ -112,7 +123,7 @@ export type OverloadFault =
   /** The leader's process is stopped in the middle of its work. */
   | { readonly type: 'pauseLeader'; readonly for: number }
 
-/** The faults that only a schedule with `liveness` has. */
+/** The faults that only a schedule with `liveness` has, except for `slowHousekeeping`. */
 export type LivenessFault =
   /** The fsyncs of a server's log, or of all its files, don't return. */
   | { readonly type: 'hungDisk'; readonly sid: number; readonly files: 'log' | 'all'; readonly for: number }
@@ -205,5 +216,8 @@ export interface Schedule {
   readonly overload?: boolean
   /** It implies the limits and the faults of `overload`. */
   readonly liveness?: LivenessPhase
+  /** The keys of all members that differ from the usual ones, and those of each member, from sid 1. */
+  readonly settings?: Keys
+  readonly memberSettings?: readonly Keys[]
   readonly faults: readonly TimedFault[]
 }

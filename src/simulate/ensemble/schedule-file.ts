@@ -4,8 +4,12 @@ import { sparesQuorum } from '../liveness/phase.js'
 import { probeKinds } from '../liveness/probe-loads.js'
 import { abusiveKinds } from '../overload/abusive-loads.js'
 import { workloads } from '../recipes/workloads.js'
+import { ConfigError, readConfig } from '../../server/config/read-config.js'
+import { configFile } from './config-file.js'
+import { drawnKeys, isOfGroups, logDir } from './draw-settings.js'
 import {
   type Fault,
+  type Keys,
   isAboutMembers,
   isLivenessFault,
   type LivenessPhase,
@@ -44,7 +48,7 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   slowLink: { from: 'sid', to: 'sid', most: 'count', for: 'time' },
   slowClient: { client: 'place', direction: ['in', 'out', 'both'], most: 'count', for: 'time' },
   slowDisk: { sid: 'sid', factor: 'count', for: 'time' },
-  fullDisk: { sid: 'sid', for: 'time' },
+  fullDisk: { sid: 'sid', files: ['all', 'log', 'data'], for: 'time' },
   reconfigure: { voters: 'sids', observers: 'sids', moved: 'sids' },
   loseConfig: { sid: 'sid', for: 'time' },
   readOnlyConfig: { sid: 'sid', for: 'time' },
@@ -110,7 +114,51 @@ export function readSchedule(text: string): Schedule {
     throw new ScheduleError('"servers" is 1, too few for an ensemble; expected more servers, or "observers"')
   const { faults } = given
   if (!Array.isArray(faults)) throw new ScheduleError('"faults" is missing; expected a list')
-  return { ...size, faults: faults.map((fault, at) => readTimed(fault, `faults[${at}]`, size)) }
+  const head = { ...size, ...readSettings(given, size) }
+  return { ...head, faults: faults.map((fault, at) => readTimed(fault, `faults[${at}]`, head)) }
+}
+
+function readSettings(
+  { settings, memberSettings }: Record<string, unknown>,
+  size: Omit<Schedule, 'faults'>,
+): Pick<Schedule, 'settings' | 'memberSettings'> {
+  const common = settings === undefined ? {} : { settings: readKeys(settings, '"settings"', 'all', size) }
+  if (memberSettings === undefined) return common
+  if (!Array.isArray(memberSettings) || memberSettings.length > size.servers + size.observers)
+    throw new ScheduleError(
+      '"memberSettings" is invalid; expected a list with at most one object for each server',
+    )
+  return {
+    ...common,
+    memberSettings: memberSettings.map((keys, at) => readKeys(keys, `memberSettings[${at}]`, 'member', size)),
+  }
+}
+
+function readKeys(
+  value: unknown,
+  place: string,
+  scope: keyof typeof drawnKeys,
+  { servers, observers, overload, liveness }: Omit<Schedule, 'faults'>,
+): Keys {
+  const keys = record(value, place) as Keys
+  const mayHaveGroups = scope === 'all' && overload !== true && liveness === undefined
+  for (const [key, given] of Object.entries(keys)) {
+    if (!drawnKeys[scope].includes(key) && !(mayHaveGroups && isOfGroups(key)))
+      throw new ScheduleError(`${place} has the key ${key}; expected ${drawnKeys[scope].join(', ')}`)
+    if (key === 'dataLogDir' ? given !== logDir : !/^[\w.:-]+$/.test(String(given)))
+      throw new ScheduleError(
+        `${place}: ${key} is ${JSON.stringify(given)}; expected ${key === 'dataLogDir' ? logDir : 'a word or a number'}`,
+      )
+  }
+  const sids = Array.from({ length: servers + observers }, (_, at) => at + 1)
+  try {
+    const [warning] = readConfig(configFile(sids, servers, keys), place).warnings
+    if (warning !== undefined) throw new ConfigError(warning.replace(/\. [A-Z].*/, ''))
+  } catch (error) {
+    // The line numbers are those of a generated file.
+    throw error instanceof ConfigError ? new ScheduleError(error.message.replace(/:\d+: /, ': ')) : error
+  }
+  return keys
 }
 
 function readRecipes(value: unknown): readonly string[] {
@@ -155,7 +203,7 @@ function checkPhase(
   { liveness, duration }: Omit<Schedule, 'faults'>,
 ): void {
   if (liveness === undefined) {
-    if (isLivenessFault(fault))
+    if (isLivenessFault(fault) && fault.type !== 'slowHousekeeping')
       throw new ScheduleError(
         `${place}: ${fault.type} needs a liveness phase; expected "liveness" in the file`,
       )
@@ -180,11 +228,16 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
       `${place}.fault.type is ${JSON.stringify(given['type'])}; expected one of ${Object.keys(fields).join(', ')}`,
     )
   for (const [name, field] of Object.entries(known)) {
+    if (given['type'] === 'fullDisk' && name === 'files' && !(name in given)) continue
     const wrong = problemOf(field, given[name], size)
     if (wrong !== undefined)
       throw new ScheduleError(`${place}.fault.${name} is ${JSON.stringify(given[name])}; expected ${wrong}`)
   }
-  const other = Object.keys(given).find((name) => name !== 'type' && !(name in known))
+  const hasSettings = given['type'] === 'crash' && 'settings' in given
+  if (hasSettings) readKeys(given['settings'], `${place}.fault.settings`, 'restart', size)
+  const other = Object.keys(given).find(
+    (name) => name !== 'type' && !(hasSettings && name === 'settings') && !(name in known),
+  )
   if (other !== undefined)
     throw new ScheduleError(`${place}.fault.${other} is not a field of ${String(given['type'])}`)
   if (String(given['type']) in overloadFields && size.overload !== true && size.liveness === undefined)
@@ -196,6 +249,10 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
       `${place}: server ${String(given['sid'])} votes, and its disk may have the only copy of a vote; expected an observer`,
     )
   const timed = { at, fault: given as unknown as Fault }
+  if (isAboutMembers(timed.fault) && Object.keys(size.settings ?? {}).some(isOfGroups))
+    throw new ScheduleError(
+      `${place}: ${timed.fault.type} can't be combined with groups, since drawn lists have none`,
+    )
   checkPhase(timed, place, size)
   return timed
 }

@@ -2,6 +2,7 @@
 import { Random } from '../../base/random/random.js'
 import { isOwn, type Shard } from '../../base/shards/shard.js'
 import { drawLivenessSchedule, drawSchedule, type Size, withSomeChanges } from './draw-schedule.js'
+import { withSettings, withSlowHousekeeping } from './draw-settings.js'
 import type { Fault, Schedule } from './fault.js'
 import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'
 
@@ -43,7 +44,7 @@ export async function* search(
 ): AsyncGenerator<SearchRun> {
   const { shard, earlier, liveness = false } = options
   // The other modes choose their own faults.
-  const changesMembers = !(liveness || options.only || size.overload || size.recipes)
+  const drawsAll = !(liveness || options.only || size.overload || size.recipes)
   const reached = new Set(earlier?.reached)
   const corpus = [...(earlier?.schedules ?? [])]
   for (let seed = first; seed < first + count; seed++) {
@@ -52,7 +53,7 @@ export async function* search(
     const isVaried = !liveness && corpus.length > 0 && random.below(2) === 0
     const drawn = (liveness ? drawLivenessSchedule : drawSchedule)(seed, size, options.only)
     const chosen = isVaried ? vary(random.pick(corpus), drawn, random) : drawn
-    const schedule = changesMembers ? withSomeChanges(chosen) : chosen
+    const schedule = withSettings(drawsAll ? withSlowHousekeeping(withSomeChanges(chosen)) : chosen)
     const result = await runSchedule(schedule, options)
     const before = reached.size
     for (const turn of result.reached) reached.add(turn)

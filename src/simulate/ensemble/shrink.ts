@@ -1,5 +1,6 @@
-/** Delta debugging of a failing simulation: removes faults from its schedule while the run still violates the same rule. */
-import type { Schedule, TimedFault } from './fault.js'
+/** Delta debugging of a failing simulation: removes faults and settings from its schedule while the run still violates the same rule. */
+import { isOfGroups } from './draw-settings.js'
+import type { Keys, Schedule, TimedFault } from './fault.js'
 import { type RunResult, runSchedule } from './run-schedule.js'
 
 export interface ShrunkSchedule {
@@ -41,7 +42,32 @@ export async function shrink(
       const faults = without(best.schedule.faults, from, size)
       if (!(await stillFails({ ...best.schedule, faults }))) from += size
     }
+  const keys = listKeys(best.schedule)
+  // Groups and weights are valid only together.
+  const sets = [keys, keys.filter(isOfGroups), ...keys.filter((key) => !isOfGroups(key)).map((key) => [key])]
+  for (const reset of sets)
+    if (listKeys(best.schedule).some((key) => reset.includes(key)))
+      await stillFails(withoutKeys(best.schedule, reset))
   return { ...best, runs }
+}
+
+function listKeys({ settings, memberSettings = [], faults }: Schedule): string[] {
+  const edits = faults.map(({ fault }) => ('settings' in fault ? fault.settings : {}))
+  return [...new Set([settings, ...memberSettings, ...edits].flatMap((keys) => Object.keys(keys ?? {})))]
+}
+
+function withoutKeys(schedule: Schedule, reset: readonly string[]): Schedule {
+  const rest = (keys: Keys = {}) =>
+    Object.fromEntries(Object.entries(keys).filter(([key]) => !reset.includes(key)))
+  return {
+    ...schedule,
+    settings: rest(schedule.settings),
+    memberSettings: (schedule.memberSettings ?? []).map(rest),
+    faults: schedule.faults.map(({ at, fault }) => ({
+      at,
+      fault: 'settings' in fault ? { ...fault, settings: rest(fault.settings) } : fault,
+    })),
+  }
 }
 
 function without(faults: readonly TimedFault[], from: number, count: number): TimedFault[] {

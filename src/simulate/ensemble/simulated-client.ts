@@ -2,7 +2,12 @@
  * A client of a simulated ensemble. It keeps its session across connections, and misbehaves as real ones do: it changes servers
  * with writes in flight, and is silent for too long.
  */
-import type { ConnectResponse, Request, SessionId } from '../../../spec/vocabulary/index.js'
+import {
+  ErrorCode,
+  type ConnectResponse,
+  type Request,
+  type SessionId,
+} from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
 import type { Link } from '../../base/platform/peer-network.js'
@@ -234,6 +239,7 @@ export class SimulatedClient implements EnsembleClient {
         return this.history!.notified(event.notification)
       case 'reply': {
         const { reply, op } = event
+        if (op === 'setWatches2' && reply.err === ErrorCode.ThrottledOp) return this.leave(client) // CLIENT-41
         if (op === 'setWatches2') return this.history!.watchesSet(this.watchesToSet!, reply.zxid)
         const request = this.inFlight.get(reply.xid)
         this.inFlight.delete(reply.xid)

@@ -14,10 +14,10 @@ import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
-import { changingKeys, configFile, password, specSettings } from './config-file.js'
+import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
-import { isAboutMembers, type Schedule } from './fault.js'
+import { isAboutMembers, type Keys, type Schedule } from './fault.js'
 import { AbstractState } from './oracle/abstract-state.js'
 import { ActiveMembers, checkRefusal } from './oracle/active-members.js'
 import { ClientHistory, type SharedHistory } from './oracle/client-history.js'
@@ -28,6 +28,7 @@ import { Roles } from './oracle/roles.js'
 import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
 import { DurableQuorum } from './oracle/durable-quorum.js'
+import { checkSnapshotName } from './oracle/snapshot-names.js'
 import { SpecOrder } from './oracle/spec-order.js'
 import { checkStop } from './oracle/stops.js'
 import { Timeliness } from './oracle/timeliness.js'
@@ -97,10 +98,7 @@ export class SimulatedEnsemble {
   readonly active: ActiveMembers
   readonly proof: ProofSteps | undefined
   private readonly durable = new DurableData()
-  private readonly disks = new DurableQuorum(
-    () => this.active.voters.map((voters) => this.members.filter(({ sid }) => voters.has(sid))),
-    this.durable,
-  )
+  private readonly disks: DurableQuorum
   private readonly histories = new Map<bigint, ClientHistory>()
   readonly faults: InjectedFaults
   readonly roles: Roles
@@ -141,9 +139,16 @@ export class SimulatedEnsemble {
       'readonlymode.enabled': isReadOnly,
       localSessionsEnabled: localSessions,
       ...(isChanging ? changingKeys : {}),
+      'autopurge.purgeInterval': '1m',
+      ...schedule.settings,
       ...steering?.config,
     }
-    const { config, ensemble } = readConfig(configFile(sids, servers, keys), 'zoo.cfg')
+    const readKeys = (own: Keys = {}) => readConfig(configFile(sids, servers, { ...keys, ...own }), 'zoo.cfg')
+    const { config, ensemble } = readKeys()
+    const weighted = specGroups(ensemble!)
+    const votersOfEach = () =>
+      this.active.voters.map((voters) => this.members.filter(({ sid }) => voters.has(sid)))
+    this.disks = new DurableQuorum(votersOfEach, this.durable, weighted)
     this.faults = new InjectedFaults(this.queue, sids, config)
     this.active = new ActiveMembers(ensemble!)
     this.roles = new Roles(this.faults, this.active)
@@ -174,8 +179,9 @@ export class SimulatedEnsemble {
     const { order, queue, roles, faults } = this
     const detection = config.tickTime * (config.syncLimit + 1)
     this.handshakes = new Handshakes({ order, queue, roles, faults, expiryDelay: detection })
+    const mayThrottle = config.requestThrottleMaxRequests > 0 && config.throttledOpWaitTime > 0
     const counts = { unvalidated: 0, validated: 0, answered: 0, expired: 0, lostLocal: 0 }
-    this.shared = { order: this.order, acknowledged: 0n, ...counts }
+    this.shared = { order: this.order, acknowledged: 0n, mayThrottle, ...counts }
     if (schedule.recipes !== undefined)
       this.recipes = new RecipesInUse({
         names: schedule.recipes,
@@ -207,7 +213,7 @@ export class SimulatedEnsemble {
     })
     if (followsProof === true) {
       const voters = sids.slice(0, servers)
-      const abstract = new AbstractState(isChanging ? sids : voters, voters, isChanging)
+      const abstract = new AbstractState(isChanging ? sids : voters, voters, isChanging, weighted)
       this.proof = new ProofSteps(abstract, this.durable, () => this.queue.now)
     }
     this.members = sids.map(
@@ -220,7 +226,7 @@ export class SimulatedEnsemble {
           ensemble: ensemble!,
           scale: small?.scale,
           mayIntervene: () => (this.hasIntervened = hasWatchdogs),
-          config: { ...config, purgeInterval: 1 / 60 },
+          config: readKeys(schedule.memberSettings?.[sid - 1]).config,
           ...(logger === undefined ? {} : { logger: logger(BigInt(sid)) }),
           ...(steering === undefined ? {} : { steering: steering.member(sid) }),
           appended: (...of) => this.appended(...of),
@@ -228,6 +234,9 @@ export class SimulatedEnsemble {
           established: (...of) => this.established(...of),
           stepped: (event) => this.checkStep(sid, event),
           synced: () => this.validate(() => this.proof?.synced(this.member(sid))),
+          ...(schedule.settings && {
+            renames: (path) => this.validate(() => checkSnapshotName(this.member(sid), path)),
+          }),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: small === undefined && seed % clientsTraced === 0,
           failed: (of, error) => this.failed(of, error),
@@ -251,6 +260,7 @@ export class SimulatedEnsemble {
   }
 
   start(): void {
+    for (const member of this.members) member.declareNew()
     for (const member of this.members) member.start()
     this.reader?.start()
     this.liveness?.watchOutages()
@@ -374,6 +384,12 @@ export class SimulatedEnsemble {
     this.validate(() => this.proof?.stepped(this.member(sid), event))
     if (event.before !== event.after) this.reached.mayHaveTurned()
     this.validate(() => {
+      const { neededFile } = this.member(sid)
+      if (neededFile !== undefined && event.input.type === 'BEGIN')
+        throw new Violation(
+          'BROADCAST-66',
+          `server ${sid} can't write ${neededFile}, but begins another role`,
+        )
       // A server's first event begins a new process.
       if (event.seq === 1) this.validators.set(event.server, new ServerValidator(service, this.settings))
       const rejection = this.validators.get(event.server)?.accept(event)

@@ -2,6 +2,9 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { silent, type Logger } from '../../base/platform/logger.js'
 import type { Random } from '../../base/random/random.js'
+import { nodeCompression } from '../../server/io/disk/node-compression.js'
+import { setKey } from '../../server/config/read-config.js'
+import { foldersOf, makeFolders } from '../../server/storage/folders.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig, type ServerConfig } from '../../server/config/config.js'
 import { type EnsembleConfig, hasSameVotes } from '../../server/config/ensemble-config.js'
@@ -20,6 +23,7 @@ import { SimulatedDisk } from '../simulated-disk.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
 import { listFiles, StoredLists } from '../../server/ensemble/stored-lists.js'
+import type { Keys } from './fault.js'
 import { ClientPort } from './client-port.js'
 import { ConfigFolder } from './config-folder.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
@@ -74,6 +78,8 @@ interface SimulatedMemberOptions {
   readonly established: (sid: bigint, epoch: number, isLeader: boolean, data: EstablishedData) => void
   /** Its disk has synced a file or a folder. */
   readonly synced?: () => void
+  /** A file is about to be renamed. */
+  readonly renames?: (path: string) => void
   readonly lostDisk?: () => void
   /** A step of one of its roles, as an event of a trace. */
   readonly stepped: (event: TraceEvent) => void
@@ -100,16 +106,19 @@ export class SimulatedMember {
   hasFailedToStore = false
   /** The factor by which syncs are slower than usual. */
   diskFactor = 1
-  isDiskFull = false
+  fullFiles: 'all' | 'log' | 'data' | undefined
   readonly housekeeping = new SlowHousekeeping()
   /** The files whose fsyncs don't return, and the number of such fsyncs so far. */
   hungFiles: 'log' | 'all' | undefined
   hungSyncs = 0
   /** The last server found its disk full. It may take a while to stop, and the disk may have room by then. */
   hasFailedToWrite = false
+  /** BROADCAST-66: the log or the epoch file that it failed to write. */
+  neededFile: string | undefined
   /** The machine crashes before this disk operation; `down` is called then. */
   private crashIn: { operations: number; readonly down: () => void } | undefined
   private isReconfigDisabled = false
+  private edits: Keys = {}
   private clock: MachineClock
   /** The longest duration of a sync, in milliseconds: some disks are always slow. */
   readonly syncTime: number
@@ -138,7 +147,10 @@ export class SimulatedMember {
   /** Whether its disk and its clock have no fault. */
   get isIntact(): boolean {
     return (
-      this.diskFactor === 1 && !this.isDiskFull && this.hungFiles === undefined && this.clockError.rate === 1
+      this.diskFactor === 1 &&
+      this.fullFiles === undefined &&
+      this.hungFiles === undefined &&
+      this.clockError.rate === 1
     )
   }
 
@@ -155,6 +167,19 @@ export class SimulatedMember {
     if (isUp) this.start()
   }
 
+  /** Changes keys of its `zoo.cfg`, for the next start. */
+  editSettings(keys: Keys = {}): void {
+    this.edits = { ...this.edits, ...keys }
+  }
+
+  /** ELECTION-22: an operator declares this server to be new, if its settings demand that. */
+  declareNew(): void {
+    if (this.options.config.dbAutocreate !== false) return
+    this.disk.makeFolder('/data')
+    this.disk.create('/data/initialize').close()
+    this.disk.fsyncFolder('/data')
+  }
+
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
     const own = this.options.ensemble.members.get(sid)!
@@ -162,6 +187,7 @@ export class SimulatedMember {
     if (this.isReconfigDisabled && this.needsReconfigKey()) this.isReconfigDisabled = false
     this.kept = this.createLists()
     network.join(host)
+    this.neededFile = undefined
     this.hasFailedToWrite = this.hasFailedToStore = false
     const { disk } = this
     const clock = (this.clock = new MachineClock(network.queue, this.clockError))
@@ -175,6 +201,9 @@ export class SimulatedMember {
       ...config,
       reconfigEnabled: this.reconfigEnabled,
     }
+    for (const [key, value] of Object.entries(this.edits)) setKey(whole, key, String(value), 'the schedule')
+    // An operator creates the folders that the server may not create.
+    if (!whole.dataDirAutocreate) makeFolders(disk, foldersOf(whole.dataDir, whole.dataLogDir))
     const isVersioned = whole.reconfigEnabled
     const configuration = new Configuration(this.zooCfg.active, {
       isVersioned,
@@ -191,7 +220,7 @@ export class SimulatedMember {
         listener: this.clientPort,
         random: () => random.part(),
         hash: nodeHash,
-        compression: noCompression,
+        compression: nodeCompression,
         process: simulatedProcess,
         network: peers.network,
         mayIntervene: this.options.mayIntervene,
@@ -365,10 +394,13 @@ export class SimulatedMember {
         this.crash('scattered')
         crashIn.down()
       }
+      if (operation === 'rename' && this.disk === disk) this.options.renames?.(path)
       if (operation !== 'append' && operation !== 'create') return
-      if (this.isDiskFull) this.hasFailedToWrite = true
+      if (this.fullFiles === 'all' || this.fullFiles === (path.includes('/log.') ? 'log' : 'data'))
+        this.hasFailedToWrite = true
       else if (this.isUnwritableList(path)) this.hasFailedToStore = true
       else return
+      if (/Epoch|\/log\./.test(path)) this.neededFile = path
       throw Object.assign(new Error(`ENOSPC: no space left on device, ${operation} '${path}'`), {
         code: 'ENOSPC',
       })

@@ -4,11 +4,16 @@ import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 import type { Ensemble } from '../overload/overload.js'
 import { deriveBounds, sampleInterval, tickTime, timingOf } from './bounds.js'
-import { isLoad } from './phase.js'
+import { faultTimes, isLoad } from './phase.js'
 import { probeLoads } from './probe-loads.js'
 
 /** The longest gap, in ms, between the writes of a probe (a test client) that doesn't count as an outage. */
 const usualGap = probeLoads.shortWriter.maxRest + tickTime / 2
+
+/** The elections of one server that interruptions excuse, until a write commits or another fault begins. */
+const maxExcusedElections = 3
+/** Milliseconds of the phase without a write, after which an operator stops a leader whose faults excuse that. */
+const operatorDelay = 10 * tickTime
 
 /** The downtime of a run, measured up to the time `end`. */
 export interface Downtime {
@@ -25,6 +30,8 @@ export class Outages {
   excusedAt = 0
   private writtenAt = 0
   private faultyAt = 0
+  /** The times of each server's elections since `stalledSince`. */
+  private readonly elections = new Map<SimulatedMember, Set<number>>()
 
   constructor(
     private readonly ensemble: Ensemble,
@@ -36,20 +43,44 @@ export class Outages {
   }
 
   sample(): void {
-    const { members, queue } = this.ensemble
+    const { members, queue, schedule } = this.ensemble
     const quorum = members.filter(({ sid }) => this.quorum.includes(Number(sid)))
     const leaders = quorum
       .flatMap(({ elected }) => (elected ? [members[elected.leader - 1]!] : []))
       .filter(({ isUp }) => isUp)
     // These outages depend on chance. They aren't counted, because they would blur `compareDowntime`.
     const isUnlucky =
-      quorum.some((each) => this.isInterrupted(each)) || leaders.some((each) => this.isBadlyLinked(each))
+      quorum.filter((each) => this.isExcused(each)).length > 0 ||
+      leaders.some((each) => this.isBadlyLinked(each))
     if (!isUnlucky && queue.now - this.writtenAt > usualGap) this.samples.push(queue.now)
     // A server has no `core` until it serves clients. So this leader has a slow disk, and is still establishing its epoch.
-    const isTooSlow = leaders.some(({ diskFactor, server }) => diskFactor > 1 && server!.core === undefined)
-    if (!isUnlucky && !isTooSlow) return
+    const isTooSlow = ({ diskFactor, server }: SimulatedMember) =>
+      diskFactor > 1 && server!.core === undefined
+    if (!isUnlucky && !leaders.some(isTooSlow)) return
     this.excusedAt = queue.now
     this.unboundedMs += sampleInterval
+    // Schedules without settings replay without the operator.
+    if (schedule.settings === undefined || queue.now - this.stalledSince < operatorDelay) return
+    for (const leader of leaders.filter((each) => this.isBadlyLinked(each) || isTooSlow(each)))
+      leader.crash('kill')
+  }
+
+  /** The last write, or start of a fault, in the phase. Before the phase it lies ahead. */
+  private get stalledSince(): number {
+    const { queue, schedule } = this.ensemble
+    return Math.max(
+      this.writtenAt,
+      schedule.duration,
+      ...faultTimes(schedule).filter((at) => at <= queue.now),
+    )
+  }
+
+  /** BROADCAST-86: a permanent fault doesn't excuse one failed election after the other. */
+  private isExcused(member: SimulatedMember): boolean {
+    const times = [...(this.elections.get(member) ?? []), member.elected?.at ?? 0]
+    const counted = new Set(times.filter((at) => at >= this.stalledSince))
+    this.elections.set(member, counted)
+    return counted.size <= maxExcusedElections && this.isInterrupted(member)
   }
 
   /** Before the phase: writes resume whenever all faults have ended. */

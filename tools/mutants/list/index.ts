@@ -8,6 +8,7 @@ import { localSessionMutants } from './local-sessions.js'
 import { lostOrderMutants } from './lost-order.js'
 import { memberMutants } from './members.js'
 import { serviceMutants } from './service.js'
+import { settingMutants } from './settings.js'
 import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
@@ -53,6 +54,7 @@ export const mutants: readonly Mutant[] = [
   ...lostOrderMutants,
   ...slowMemberMutants,
   ...simulatedMutants,
+  ...settingMutants,
   ...memberMutants,
   ...overloadMutants,
   ...livenessMutants,

@@ -30,11 +30,12 @@ export class AbstractState {
     readonly servers: readonly Sid[],
     voters: readonly Sid[],
     readonly isChanging: boolean,
+    quorums = majority(voters),
   ) {
     this.mapping = isChanging
       ? changingRefinement(servers, { participants: voters })
-      : refinementOf(zab, voters, { epoch: majority(voters), write: majority(voters) })
-    // Majorities meet the axioms.
+      : refinementOf(zab, voters, { epoch: quorums, write: quorums })
+    // Majorities and groups meet the axioms.
     this.state = this.mapping.initial as State
     this.sorts = new Map<string, readonly string[]>([
       ...(isChanging ? changingZab : zab).relations.map(({ id, sorts }) => [id, sorts] as const),

@@ -12,7 +12,7 @@ import {
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
 import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
-import { epochOf, formatHex } from '../../../core/tree/zxid.js'
+import { counterOf, epochOf, formatHex } from '../../../core/tree/zxid.js'
 import { inspect } from 'node:util'
 import { ClientWatches, type SetWatches } from './client-watches.js'
 import type { SpecOrder } from './spec-order.js'
@@ -33,6 +33,8 @@ interface RequestRecord {
 
 export interface SharedHistory {
   readonly order: SpecOrder
+  /** WIRE-80: whether the settings let a request fail with ThrottledOp. */
+  readonly mayThrottle?: boolean
   /** The last acknowledged write of any client. */
   acknowledged: Zxid
   /** The numbers of reads that could not be checked, and that were. */
@@ -150,7 +152,8 @@ export class ClientHistory {
         'SERVICE-23',
         `${this.name}: ${this.text(xid)} takes effect after ${this.lastEffect}`,
       )
-    if (previous?.isOrdered === false)
+    // A throttled write leaves such a gap. Any other answer to it fails in `write`.
+    if (previous?.isOrdered === false && this.shared.mayThrottle !== true)
       throw new Violation(
         'SERVICE-55',
         `${this.name}: ${this.text(xid)} takes effect, but an earlier request of its connection does not`,
@@ -195,7 +198,18 @@ export class ClientHistory {
         `${this.name} gets a reply at ${formatHex(reply.zxid)}, but ended at ${formatHex(this.end)}`,
       )
     if (reply.err === ErrorCode.SessionMoved || reply.err === ErrorCode.SessionExpired) return
-    if (request.op === 'auth') return
+    if (request.op === 'auth') {
+      if (reply.err === ErrorCode.Ok) return
+      throw new Violation('WIRE-80', `${this.name}: a right password gets error ${reply.err}`)
+    }
+    if (
+      reply.err === ErrorCode.ThrottledOp &&
+      this.shared.mayThrottle === true &&
+      request.op !== 'closeSession'
+    ) {
+      if (!record.isOrdered) return this.see(reply.zxid)
+      throw new Violation('WIRE-80', `${this.name}: ${request.op} gets ThrottledOp, but is committed`)
+    }
     // SESSION-94: the end of a local session is no write.
     if (request.op === 'closeSession' && this.shared.order.isLocal(this.session)) return this.see(reply.zxid)
     if (writes.has(request.op)) this.write(request, reply, acknowledged)
@@ -250,6 +264,9 @@ export class ClientHistory {
 
   /** The client sees a zxid: never an older one again, and no watch is due before it. */
   private see(zxid: Zxid): void {
+    // SERVICE-62: an epoch's first zxid names the same state as the last write before it.
+    if (zxid < this.seen && counterOf(this.seen) === 0n && this.shared.order.at(this.seen)?.zxid === zxid)
+      return
     if (zxid < this.seen)
       throw new Violation(
         'SERVICE-24',

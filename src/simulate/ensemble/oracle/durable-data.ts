@@ -7,6 +7,7 @@ import { logHeaderSize, recordAt } from '../../../server/storage/log/log-format.
 import { sorted } from '../../../server/storage/names.js'
 import type { SimulatedDisk } from '../../simulated-disk.js'
 import type { DurableFile } from '../../simulated-file.js'
+import { logDir } from '../draw-settings.js'
 
 const dataDir = '/data'
 const folder = `${dataDir}/version-2`
@@ -73,7 +74,7 @@ export class DurableData {
     const known = this.listings.get(disk)
     const { nameSyncs } = disk
     if (known?.nameSyncs === nameSyncs) return known
-    const files = new Map(disk.durableFiles(folder))
+    const files = new Map([...disk.durableFiles(folder), ...disk.durableFiles(`${logDir}/version-2`)])
     const installed = [...files.keys()].find((name) => name.startsWith(installing))
     const names = installed === undefined ? [...files.keys()] : [installed.slice(installing.length)]
     const listing = {

@@ -2,6 +2,7 @@
  * The simulation's durability oracle: committed writes, and an established leader's epoch and history, must be fsynced on a
  * quorum. It inspects the simulated disks, so it needs no crash to find a violation.
  */
+import { isQuorum, majority, type QuorumSystem } from '../../../../spec/quorum/quorum.js'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { SimulatedDisk } from '../../simulated-disk.js'
@@ -19,6 +20,7 @@ export class DurableQuorum {
   constructor(
     private readonly votersOfEach: () => readonly (readonly Voter[])[],
     private readonly data = new DurableData(),
+    private readonly weighted?: QuorumSystem,
   ) {}
 
   /** A write is committed for the first time. */
@@ -65,10 +67,11 @@ export class DurableQuorum {
     what: string,
     isDurable: (voter: Voter) => boolean,
   ): void {
-    const having: bigint[] = []
+    const quorums = this.weighted ?? majority(voters.map(({ sid }) => Number(sid)))
+    const having: number[] = []
     for (const voter of voters) {
-      if (isDurable(voter)) having.push(voter.sid)
-      if (having.length * 2 > voters.length) return
+      if (isDurable(voter)) having.push(Number(voter.sid))
+      if (isQuorum(quorums, having)) return
     }
     throw new Violation(
       rule,
