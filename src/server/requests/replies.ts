@@ -77,7 +77,7 @@ export class Replies {
     if (connection.isOver) return this.context.throttle.finish(pending)
     // Queued notifications come first, or the client would see a change before its watch has fired.
     this.notifications.catchUp(connection)
-    // SERVICE-24: the writes before a throttled request have been applied since.
+    // SERVICE-24: earlier writes of the session may have been answered since the request was throttled.
     if (pending.ready?.err === ErrorCode.ThrottledOp)
       return this.reply(pending, { ...pending.ready, zxid: state.lastZxid })
     if (pending.ready !== undefined) return this.reply(pending, pending.ready)
