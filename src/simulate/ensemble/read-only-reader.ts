@@ -28,6 +28,7 @@ export class ReadOnlyReader {
   /** Reads of read-only servers that the spec validated. */
   validated = 0
   private seen: Zxid = 0n
+  private wasReadOnly = false
   private session: { readonly id: SessionId; readonly passwd: Uint8Array } | undefined
   private isOver = false
 
@@ -67,7 +68,7 @@ export class ReadOnlyReader {
     client.destroy()
   }
 
-  /** A server that serves writes shows nothing older than the read-only ones did (SERVICE-54). */
+  /** A server that serves writes shows each committed write that the read-only ones did (SERVICE-54). */
   private async checkWritableServer(client: Client): Promise<void> {
     await this.ask(client, { op: 'exists', path: '/r0', watch: false })
     await client.request({ op: 'closeSession' })
@@ -91,9 +92,12 @@ export class ReadOnlyReader {
 
   private async ask(client: Client, request: Request): Promise<Reply> {
     const reply = await client.request(request)
+    const isReadOnly = client.response?.readOnly === true
     this.options.validate(() => {
       // SERVICE-62: the zxid with which an epoch begins stands for the last write before it.
-      const before = counterOf(this.seen) === 0n ? this.options.order.at(this.seen)?.zxid : undefined
+      // SERVICE-81b: so does an uncommitted write of a read-only server, once the reader is back with a quorum.
+      const mayBeNoCommit = counterOf(this.seen) === 0n || (this.wasReadOnly && !isReadOnly)
+      const before = mayBeNoCommit ? this.options.order.at(this.seen)?.zxid : undefined
       if (reply.zxid < (before ?? this.seen))
         throw new Violation(
           'SERVICE-54',
@@ -101,6 +105,7 @@ export class ReadOnlyReader {
         )
     })
     this.seen = reply.zxid
+    this.wasReadOnly = isReadOnly
     return reply
   }
 
