@@ -65,6 +65,7 @@ const withClients: Table<ServiceEvent['type'] | ServiceOutput['type']> = {
   skip: null,
   report: null,
   moved: null,
+  throttle: null,
   restart: null,
 }
 

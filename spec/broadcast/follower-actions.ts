@@ -63,7 +63,7 @@ export type FollowerEvent =
   | { readonly type: 'CLIENT'; readonly request: number }
   /** The connection to the leader has ended. */
   | { readonly type: 'CLOSED'; readonly from: Sid }
-  /** The learner gives up its leader: it has heard nothing for too long. */
+  /** The learner gives up its leader: it has heard nothing for too long, or refuses a packet (BROADCAST-67). */
   | { readonly type: 'GIVE_UP' }
   | Arrival<LeaderPacket>
 
@@ -166,7 +166,7 @@ export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
 
 /** Whether TRUNC would have to cut the snapshot. */
 export const isWithinSnapshot = ({ disk }: FollowerContext, { zxid }: On<'TRUNC'>): boolean =>
-  zxid < disk.snapshot.zxid
+  zxid >= 0 && zxid < disk.snapshot.zxid
 
 /** A snapshot can't be truncated. So the learner reconnects as an empty server, and gets the leader's whole history. */
 export const startOver = (follower: FollowerContext): FollowerContext => ({ ...follower, startsOver: true })
@@ -206,11 +206,40 @@ function lastQueued({ notLogged, pending, database }: FollowerContext): Zxid {
   return notLogged.at(-1)?.zxid ?? pending.at(-1)?.zxid ?? database.lastProcessed
 }
 
+/** BROADCAST-67c: false for a packet that would damage the learner's data. The machine has no transition for it. */
+export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean {
+  const { epoch, pending, toLog, disk } = follower
+  switch (event.type) {
+    case 'TRUNC':
+      return event.zxid >= 0
+    case 'SNAP':
+      return event.zxid >= 0 && epochOf(event.zxid) <= epoch
+    case 'PROPOSAL':
+    case 'INFORM':
+    case 'INFORMANDACTIVATE':
+      return lastQueued(follower) >= 0 && epochOf(event.txn.zxid) <= epoch
+    case 'COMMIT':
+    case 'COMMITANDACTIVATE':
+      if (!isObserver(follower) || pending[0]?.zxid !== event.zxid) return true
+      return event.zxid <= (toLog.at(-1)?.zxid ?? lastLogged(disk))
+    default:
+      return true
+  }
+}
+
+/** BROADCAST-67d: whether a learner may refuse a transaction that the machine takes. */
+export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, isServing: boolean): boolean {
+  if (!('txn' in event) || !isNextProposal(follower, event)) return false
+  if (event.type === 'PROPOSAL') return isObserver(follower) && isServing
+  const { notLogged, committed, pending } = follower
+  return !isObserver(follower) || notLogged.length > committed || pending.length > 0
+}
+
 /** A learner that accepted a gap would lack a transaction, while its last zxid claims that it has all. */
 export const isNextProposal = (
   follower: FollowerContext,
-  { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
-): boolean => follows(txn.zxid, lastQueued(follower))
+  event: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
+): boolean => follows(event.txn.zxid, lastQueued(follower)) && isSafe(follower, event)
 
 /** Whether a COMMIT names the oldest buffered proposal that isn't committed yet. */
 export const isCommitOfKept = (
@@ -351,8 +380,8 @@ const hasOtherRole = (follower: FollowerContext, after: Ensemble): boolean =>
 
 // Broadcast
 
-export const isNextCommit = ({ pending }: FollowerContext, { zxid }: On<'COMMIT'>): boolean =>
-  pending[0]?.zxid === zxid
+export const isNextCommit = (follower: FollowerContext, event: On<'COMMIT'>): boolean =>
+  follower.pending[0]?.zxid === event.zxid && isSafe(follower, event)
 export const hasToLog = ({ toLog }: FollowerContext): boolean => toLog.length > 0
 
 export const takeProposal = (follower: FollowerContext, { txn }: On<'PROPOSAL'>): FollowerContext => ({
@@ -388,7 +417,7 @@ export const isMoved = (
   !leads || hasOtherRole(follower, activate(follower.ensemble, proposedBy(txn ?? follower.pending[0]!)))
 
 export const isNextActivation = (follower: FollowerContext, event: On<'COMMITANDACTIVATE'>): boolean =>
-  follower.pending[0]?.zxid === event.zxid
+  follower.pending[0]?.zxid === event.zxid && isSafe(follower, event)
 
 export const isNextActivationThatMoves = (
   follower: FollowerContext,

@@ -3,6 +3,7 @@
  * phases: discovery, synchronization, broadcast. `follower-actions.ts` has the guards and actions.
  * Events with the name of a Zab packet come from the leader. `WRITE` completes the disk write that a state waits for, and `LOG`
  * that of a proposal. They are events of their own, so that a crash can come before or after each.
+ * The learner refuses a packet that no transition takes, and leaves by `GIVE_UP` (BROADCAST-67).
  *
  * To "keep" a proposal is to buffer it in memory. "Members" are a configuration. A learner "starts over" if TRUNC would cut
  * its snapshot: it reconnects as an empty server. It is "in place" if the new configuration changes neither its role nor
@@ -35,6 +36,7 @@ export const followerMachine = setup({
     isNewEpoch: when<'LEADERINFO'>(actions.isNewEpoch),
     isAcceptedEpoch: when<'LEADERINFO'>(actions.isAcceptedEpoch),
     startsOver: when(actions.startsOver),
+    isSafe: when<'TRUNC' | 'SNAP'>(actions.isSafe),
     isWithinSnapshot: when<'TRUNC'>(actions.isWithinSnapshot),
     isInSnapshot: when<'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'INFORMANDACTIVATE'>(
       actions.isInSnapshot,
@@ -108,6 +110,8 @@ export const followerMachine = setup({
           description: 'it connects to the elected leader',
           meta: { rule: 'BROADCAST-20', clause: 'a', way: 'normal' },
         },
+        // An observer without a log first saves a snapshot (BROADCAST-56c), which can fail.
+        DISK_ERROR: { ...failedLog, actions: 'closeConnection' },
       },
     },
     discovery: {
@@ -204,6 +208,7 @@ export const followerMachine = setup({
                 meta: { rule: 'BROADCAST-41', clause: 'b', way: 'error' },
               },
               {
+                guard: 'isSafe',
                 target: 'truncating',
                 actions: 'beginTrunc',
                 description: 'TRUNC: it has too much',
@@ -211,6 +216,7 @@ export const followerMachine = setup({
               },
             ],
             SNAP: {
+              guard: 'isSafe',
               target: 'receiving',
               actions: 'takeSnapshotOver',
               description: 'it learns how they differ',

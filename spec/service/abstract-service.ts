@@ -159,6 +159,11 @@ function refusal(state: Service, event: ServiceEvent): { rule: string; why: stri
     }
     case 'reap':
       return { rule: 'SERVICE-60', why: `${event.path} is neither an empty container nor past its time` }
+    case 'throttle':
+      return {
+        rule: 'WIRE-80',
+        why: 'ThrottledOp needs throttled_op_wait_time, and a request that may fail with it',
+      }
     case 'skip':
       return { rule: 'SERVICE-20', why: `the last zxid is 0x${state.zxid.toString(16)} already` }
     default:

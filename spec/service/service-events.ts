@@ -96,6 +96,13 @@ export type ServiceEvent =
   | { readonly type: 'report'; readonly session: SessionId; readonly timeOut: number; readonly now: number }
   /** The leader refuses a connection's oldest write, because its session has moved to another server (SESSION-51). */
   | { readonly type: 'moved'; readonly connection: ConnectionId; readonly now: number }
+  /** A connection's oldest request fails with ThrottledOp (WIRE-80c). `isForwarded`: a learner's leader fails it (BROADCAST-50b). */
+  | {
+      readonly type: 'throttle'
+      readonly connection: ConnectionId
+      readonly isForwarded?: boolean
+      readonly now: number
+    }
   /** The service starts again from its disk. `isPartial`: other servers continue, and keep their local sessions. */
   | { readonly type: 'restart'; readonly isPartial?: boolean; readonly now: number }
 

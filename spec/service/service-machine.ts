@@ -11,6 +11,7 @@ import * as ensemble from './serve-ensemble.js'
 import * as reconfig from './serve-reconfig.js'
 import * as requests from './serve-requests.js'
 import * as sessions from './serve-sessions.js'
+import * as throttled from './serve-throttled.js'
 import type { Service } from './service-state.js'
 
 /** The machine over given submodels; its context starts as `initial`. */
@@ -61,6 +62,7 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
       ),
       isLaterZxid: when<'skip'>(ensemble.isLaterZxid),
       hasWaitingWrite: when<'moved'>(ensemble.hasWaitingWrite),
+      mayThrottle: when<'throttle'>(throttled.mayThrottle),
     },
     actions: {
       refuseAhead: does<'connect'>(sessions.refuseAhead),
@@ -96,6 +98,7 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
       touchElsewhere: does<'report'>(ensemble.touchElsewhere),
       refuseMoved: does<'moved'>(ensemble.refuseMoved),
       restartService: does<'restart'>(ensemble.restart),
+      refuseThrottled: does<'throttle'>(throttled.refuseThrottled),
     },
   }).createMachine({
     id: 'service',
@@ -174,6 +177,9 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
               report: [{ actions: 'touchElsewhere', meta: { rule: 'SESSION-54' } }],
               moved: [{ guard: 'hasWaitingWrite', actions: 'refuseMoved', meta: { rule: 'SESSION-52' } }],
               restart: [{ actions: 'restartService', meta: { rule: 'SERVICE-70' } }],
+              throttle: [
+                { guard: 'mayThrottle', actions: 'refuseThrottled', meta: { rule: 'WIRE-80', clause: 'c' } },
+              ],
             },
           },
         },

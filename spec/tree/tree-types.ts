@@ -72,6 +72,8 @@ export interface Settings {
   readonly takesIpv6?: boolean
   /** From 3.8.5 and 3.9.3 on: a `check` outside a multi is an unknown operation (WIRE-54). */
   readonly refusesCheck?: boolean
+  /** Whether `request_throttle_max_requests` and `throttled_op_wait_time` are both set (WIRE-80). */
+  readonly throttlesRequests?: boolean
   /** `reconfigEnabled` (SERVICE-36). */
   readonly reconfigEnabled?: boolean
   /** `localSessionsEnabled`, of a member of an ensemble (SESSION-90). */

@@ -40,6 +40,9 @@ export function startTrace(
     ...behaviourOf(config),
     ...authentication(config),
     ...(config.reconfigEnabled ? { reconfigEnabled: true } : {}),
+    ...(config.requestThrottleMaxRequests !== 0 && config.throttledOpWaitTime !== 0
+      ? { throttlesRequests: true }
+      : {}),
     neverUsedInterval: config.containerMaxNeverUsedIntervalMs,
     superDigest,
     tickTime,

@@ -362,7 +362,13 @@ export const survivors: readonly Survivor[] = [
     'follower/synchronization.GIVE_UP/swap-closeConnection-forgetSynchronization',
     'follower/synchronization.awaitingSync.TRUNC#1/swap-closeConnection-forgetSynchronization',
   ),
+  ...because('equivalent', 'in the models, a learner connects in the step that ends its election')(
+    'follower/elected.DISK_ERROR/drop-action-closeConnection',
+    'follower/elected.DISK_ERROR/remove',
+  ),
   ...asserts(
+    'follower/synchronization.awaitingSync.TRUNC#2/drop-guard',
+    'follower/synchronization.awaitingSync.SNAP/drop-guard',
     'follower/synchronization.receiving.PROPOSAL#1/drop-guard',
     'follower/synchronization.receiving.COMMIT#2/drop-guard',
     'follower/synchronization.receiving.INFORM#2/drop-guard',

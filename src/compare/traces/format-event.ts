@@ -77,6 +77,7 @@ export function formatEvent(event: ServiceEvent): string {
     case 'disconnect':
     case 'abandon':
     case 'moved':
+    case 'throttle':
       return `${event.type} connection ${event.connection}`
     case 'expire':
     case 'giveUp':

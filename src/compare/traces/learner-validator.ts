@@ -10,6 +10,8 @@ import {
   type FollowerContext,
   type FollowerEvent,
   followerOf,
+  isForOtherRole,
+  isSafe,
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { lastLogged } from '../../../spec/broadcast/store.js'
@@ -20,6 +22,7 @@ import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { LearnerDuties } from './deadlines/learner-duties.js'
 import { membersIn, peerAtFirst } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
+import { leaderPackets } from './member-inputs.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 import type {
@@ -50,7 +53,11 @@ export class LearnerValidator {
     | { readonly after: bigint; readonly members: ReturnType<typeof configurationAtBegin> }
     | undefined
 
-  constructor(private readonly coverage?: Coverage) {}
+  /** @param hasFaultyPeers accepts the refusal of any unexpected packet, which is otherwise reported as the leader's violation */
+  constructor(
+    private readonly coverage?: Coverage,
+    private readonly hasFaultyPeers = false,
+  ) {}
 
   /** @param active the server's active configuration, if the trace has recorded it */
   accept(event: TraceEvent<'learner'>, active?: MemberList): Rejection | undefined {
@@ -110,6 +117,10 @@ export class LearnerValidator {
   /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */
   private mapInput({ input, before, after }: TraceEvent<'learner'>): readonly FollowerEvent[] {
     const hasLeft = after === 'left' && before !== 'left'
+    if (hasLeft && leaderPackets.has(input.type) && this.mayRefuse(this.mapPacket(input))) {
+      this.coverage?.recordUnchecked('why a leader sent a packet that its learner refused')
+      return [{ type: 'GIVE_UP' }]
+    }
     switch (input.type) {
       case 'HALF_TICK':
       case 'GIVE_UP':
@@ -139,6 +150,14 @@ export class LearnerValidator {
       default:
         return [this.mapPacket(input)]
     }
+  }
+
+  /** BROADCAST-67 */
+  private mayRefuse(packet: FollowerEvent): boolean {
+    const { value } = this
+    const context = this.context!
+    if (spec.can(value, context, packet)) return isForOtherRole(context, packet, value === 'broadcast')
+    return this.hasFaultyPeers || !isSafe(context, packet)
   }
 
   /** The spec models only forwarded writes. Any other forwarded request is simply expected among the sent packets. */
@@ -274,7 +293,7 @@ function shortened(context: FollowerContext): FollowerContext {
   return {
     ...context,
     disk: { ...disk, snapshot: { zxid, txns: [] }, log: [] },
-    database: { ...database, txns: [], committedLog: [] },
+    database: { ...database, txns: [] },
   }
 }
 

@@ -20,10 +20,16 @@ export class MemberValidator {
   private leader: LeaderValidator | undefined
   private ensemble: EnsembleInput | undefined
 
-  /** @param coverage counts the rules that decide each step */
-  constructor(private readonly coverage?: Coverage) {
+  /**
+   * @param coverage counts the rules that decide each step
+   * @param hasFaultyPeers validates only this server, and not the order of its leader's packets
+   */
+  constructor(
+    private readonly coverage?: Coverage,
+    hasFaultyPeers = false,
+  ) {
     this.election = new ElectionValidator(coverage)
-    this.learner = new LearnerValidator(coverage)
+    this.learner = new LearnerValidator(coverage, hasFaultyPeers)
     this.reasons = new StatedReasons(coverage)
     this.deadlines = new MemberDeadlines(coverage)
   }

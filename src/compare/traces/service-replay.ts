@@ -5,7 +5,9 @@
 import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
 import { isUnproved, isWriteRequest } from '../../../spec/service/serve-requests.js'
 import type { Asked, ConnectionId, ServiceOutput } from '../../../spec/service/service-events.js'
+import { mayThrottle } from '../../../spec/service/serve-throttled.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { endsSession, ServiceDriver, type TakenStep } from '../service-driver.js'
 import { ExpectedOutputs, type Mismatch, explainUnwatched } from './expected-output.js'
 import { formatEvent, formatOutput } from './format-event.js'
@@ -46,12 +48,17 @@ export class ServiceReplay extends ServiceDriver {
     this.expected.add(step.outputs, step.rules, unordered)
   }
 
-  /** Serves a closed connection's reads up to its next write. They have no reply in the trace that would trigger them. */
-  passReads(id: ConnectionId): void {
+  /** Passes a closed connection's reads and throttled writes, up to the write `xid`. No reply in the trace triggers them. */
+  passReads(id: ConnectionId, xid: number): void {
+    const throttle = { type: 'throttle', connection: id, now: this.time } as const
     for (;;) {
       const waiting = this.state.connections.get(id)?.waiting[0]
-      if (waiting === undefined || this.isOrdered(waiting.request, id)) return
-      this.step({ type: 'serve', connection: id, now: this.time })
+      if (waiting === undefined) return
+      // A server doesn't decode a request that it throttles.
+      const isSkipped = waiting.xid !== xid && waiting.request.op === 'malformed'
+      if (isSkipped && mayThrottle(this.state, throttle)) this.step(throttle)
+      else if (this.isOrdered(waiting.request, id)) return
+      else this.step({ type: 'serve', connection: id, now: this.time })
     }
   }
 
@@ -72,8 +79,9 @@ export class ServiceReplay extends ServiceDriver {
   private serveRead(output: ServiceOutput): void {
     const connection = this.state.connections.get(output.connection)
     const waiting = connection?.life === 'open' ? connection.waiting[0] : undefined
-    if (waiting === undefined || this.isOrdered(waiting.request, output.connection)) return
-    this.step({ type: 'serve', connection: output.connection, now: this.time })
+    const isThrottled = output.type === 'reply' && output.reply.err === ErrorCode.ThrottledOp
+    if (waiting === undefined || (!isThrottled && this.isOrdered(waiting.request, output.connection))) return
+    this.step({ type: isThrottled ? 'throttle' : 'serve', connection: output.connection, now: this.time })
   }
 
   /** The trace closes a connection: whether the spec has closed it, too. */

@@ -98,7 +98,7 @@ export class ServiceValidator {
       case 'start':
         return this.start(input)
       case 'connect':
-        return this.connect(input)
+        return this.connect(this.withoutLostWrite(input))
       case 'request': {
         const { connection, xid, opcode, isPathNull = false, finding } = input
         const request = input.request ?? { op: 'malformed' as const, opcode, isPathNull }
@@ -162,6 +162,14 @@ export class ServiceValidator {
     }
     if (zxid === this.lastWrite && !isSameTree(tree, this.state.tree))
       this.replay.reject('SERVICE-70', 'the server restarts with another tree at the same zxid')
+  }
+
+  /** SERVICE-62d: for a leader, a zxid of an earlier epoch counts as the start of its own. */
+  private withoutLostWrite(input: Extract<ServiceInput, { type: 'connect' }>): typeof input {
+    const start = makeZxid(this.epoch)
+    const isLost =
+      this.role === 'leading' && isClientAhead(this.state, input) && input.request.lastZxidSeen < start
+    return isLost ? { ...input, request: { ...input.request, lastZxidSeen: start } } : input
   }
 
   private connect(input: Extract<ServiceInput, { type: 'connect' }>): void {
@@ -293,7 +301,7 @@ export class ServiceValidator {
 
   private serveWrite(input: Commit & { readonly cause: 'request' }): void {
     const { connection: id, xid } = input
-    if (this.state.connections.get(id)?.life === 'gone') this.replay.passReads(id)
+    if (this.state.connections.get(id)?.life === 'gone') this.replay.passReads(id, xid)
     const connection = this.state.connections.get(id)
     if (connection === undefined)
       return this.replay.reject('SERVICE-12', `connection ${id} of the write does not exist`)
@@ -305,6 +313,8 @@ export class ServiceValidator {
       const oldest = `the oldest request of connection ${id} is ${waiting.request.op} with xid ${waiting.xid}`
       return this.replay.reject('SERVICE-11', `the write with xid ${xid} took effect too early: ${oldest}`)
     }
+    if (input.err === ErrorCode.ThrottledOp && isLearner(this.role))
+      return this.replay.step({ type: 'throttle', connection: id, isForwarded: true, now: input.time })
     if (input.isMoved === true) return this.refuseMoved(input, connection)
     if (input.err === ErrorCode.BadArguments) this.allowTooLong(connection)
     const serve = { type: 'serve', connection: id, now: input.time } as const

@@ -297,7 +297,7 @@ export const learnerMachine = setup({
         ],
         LOGGED: { actions: 'ackLogged', meta: { rule: 'BROADCAST-52' } },
         COMMIT: [
-          { guard: 'isNextCommit', actions: 'commitOldest', meta: { rule: 'BROADCAST-55' } },
+          { guard: 'isFollowerAndNextCommit', actions: 'commitOldest', meta: { rule: 'BROADCAST-55' } },
           inBroadcast.COMMIT,
         ],
         INFORM: [
@@ -312,7 +312,7 @@ export const learnerMachine = setup({
             meta: { rule: ['RECONFIGURATION-31', 'RECONFIGURATION-33'] },
           },
           {
-            guard: 'isNextCommit',
+            guard: 'isFollowerAndNextCommit',
             actions: ['activate', 'commitOldest'],
             meta: { rule: 'RECONFIGURATION-24' },
           },

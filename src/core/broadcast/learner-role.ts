@@ -55,8 +55,8 @@ export class LearnerRole {
   private isStartingOver: boolean
   private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
-  /** The zxid of SNAP, up to which repeated transactions are ignored; -1 if none can come. */
-  private snapshotZxid: Zxid = -1n
+  /** The zxid of SNAP, up to which repeated transactions are ignored; undefined if none can come. */
+  private snapshotZxid: Zxid | undefined
   /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
   private whyLeft = ''
@@ -139,6 +139,7 @@ export class LearnerRole {
   /** BROADCAST-41: a DIFF from the zxid 0 is applied to an empty tree. `isDiff` stays false, so a snapshot will save it. */
   beginEmpty(): void {
     this.options.committedLog.clear()
+    this.snapshotZxid = 0n
     this.effects.push({ type: 'BEGIN_EMPTY' })
   }
 
@@ -181,6 +182,7 @@ export class LearnerRole {
   }
 
   isInSnapshot(event: ProposalEvent | CommitEvent): boolean {
+    if (this.snapshotZxid === undefined) return false
     return ('transaction' in event ? event.transaction.header.zxid : event.zxid) <= this.snapshotZxid
   }
 
@@ -333,8 +335,13 @@ export class LearnerRole {
     this.acks.logged(zxid)
   }
 
+  /** BROADCAST-67: an observer doesn't log a proposal that is uncommitted at UPTODATE, so it must not apply it (SERVICE-26). */
+  isFollowerAndNextCommit(event: CommitEvent): boolean {
+    return !this.isObserver && this.isNextCommit(event)
+  }
+
   isNextActivationThatMoves(event: On<'COMMITANDACTIVATE'>): boolean {
-    return this.isNextCommit(event) && this.isMovedBy(this.kept.oldest, event)
+    return this.isFollowerAndNextCommit(event) && this.isMovedBy(this.kept.oldest, event)
   }
 
   isInformThatMoves(event: On<'INFORMANDACTIVATE'>): boolean {
@@ -461,7 +468,7 @@ export class LearnerRole {
   }
 
   private commit(transaction: Transaction): void {
-    this.snapshotZxid = -1n // BROADCAST-42: duplicates of the snapshot's transactions can't follow a later commit
+    this.snapshotZxid = undefined // BROADCAST-42: duplicates of the snapshot's transactions can't follow a later commit
     this.options.committedLog.add(transaction)
     this.effects.push({ type: 'COMMIT', transaction })
   }
@@ -524,7 +531,8 @@ export class Acknowledgements {
   expect(zxid: Zxid): void {
     assertLater(zxid, this.last, 'BROADCAST-52', 'proposals are acknowledged in order')
     this.last = zxid
-    this.waiting.push(zxid)
+    // The leader would mistake an ACK with the counter 0 for that of NEWLEADER.
+    if (counterOf(zxid) !== 0n) this.waiting.push(zxid)
   }
 
   /** The log is durable up to a zxid: each proposal so far is acknowledged, in order. */

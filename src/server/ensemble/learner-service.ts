@@ -121,15 +121,7 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   received(message: LeaderMessage): void {
-    if (this.commitsUnlogged(message))
-      this.giveUp(`unexpected ${message.type} from the leader: an observer that serves expects INFORM`)
-    else this.loop.run(() => this.learner.received(message))
-  }
-
-  /** BROADCAST-67: an observer doesn't log a proposal that is uncommitted at UPTODATE, so it must not apply it (SERVICE-26). */
-  private commitsUnlogged({ type }: LeaderMessage): boolean {
-    if (this.name !== 'observing' || !this.learner.isServing) return false
-    return (type === 'COMMIT' || type === 'COMMITANDACTIVATE') && this.learner.keptBytes > 0
+    this.loop.run(() => this.learner.received(message))
   }
 
   private execute(effect: LearnerEffect): void {

@@ -131,6 +131,18 @@ test('BROADCAST-43: a leader that skips a proposal is rejected', async (t) => {
   t.regex(rule ?? '', /^BROADCAST-(43|52): .*PROPOSAL.*is not allowed in state broadcast/)
 })
 
+test('BROADCAST-67: a learner refuses a proposal of a later epoch, and no valid one', async (t) => {
+  const propose = (zxid: bigint, after: string) =>
+    ruleOf((trace) => {
+      follow(trace)
+      trace.learnerStep({ type: 'PROPOSAL', transaction: transactionOf(zxid) }, 'broadcast', after)
+    })
+  const later = first + (1n << 32n)
+  t.is(await propose(later, 'left'), undefined)
+  t.regex((await propose(later, 'broadcast')) ?? '', /is not allowed/)
+  t.regex((await propose(first, 'left')) ?? '', /PROPOSAL leads to state left/)
+})
+
 test('BROADCAST-41: a truncated log, and one that the snapshot makes impossible', async (t) => {
   const cut = (result: { isTruncated: true; lastZxid: bigint } | { isTruncated: false }, after: string) =>
     ruleOf((trace) => {

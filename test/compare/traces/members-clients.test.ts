@@ -276,3 +276,57 @@ test('RECONFIGURATION-61 to RECONFIGURATION-63: a change of members is a write o
   t.regex((await ruleOf(guarded, ...asks1, decided(0, data))) ?? '', /^RECONFIGURATION-11/)
   t.regex((await ruleOf(begins('following'), ...asks1, decided(pending))) ?? '', /^SERVICE-36|^WIRE-56/)
 })
+
+const throttling = { ...begins('following'), settings: { ...defaultSettings, throttlesRequests: true } }
+const deletes = (xid: number) => asks(xid, 2, { op: 'delete', path: '/a', version: -1 })
+const fails = (xid: number, err: number): Input => ({
+  type: 'commit',
+  zxid: zxid(1),
+  time: 1000,
+  session,
+  cause: 'request',
+  connection: 1,
+  xid,
+  err,
+})
+
+test('WIRE-80: ThrottledOp needs its setting, and never answers a ping or closeSession', async (t) => {
+  const throttle = (start: Input, request: Input) =>
+    ruleOf(start, ...comes, request, answers(1, last, ErrorCode.ThrottledOp))
+  for (const request of [looksFor(1, '/a'), deletes(1)]) {
+    t.is(await throttle(throttling, request), undefined)
+    t.regex((await throttle(begins('following'), request)) ?? '', /^WIRE-80/)
+  }
+  for (const request of [
+    asks(1, 11, { op: 'ping' }),
+    { type: 'request', connection: 1, xid: 1, opcode: -11 },
+  ])
+    t.regex((await throttle(throttling, request)) ?? '', /^WIRE-80/)
+})
+
+test('WIRE-80, SERVICE-11: a write of a lost connection passes only a throttled one', async (t) => {
+  const rest = [deletes(2), { type: 'disconnect', connection: 1 }, fails(2, ErrorCode.NoNode)]
+  const undecoded = { type: 'request', connection: 1, xid: 1, opcode: 2 }
+  t.is(await ruleOf(throttling, ...comes, undecoded, ...rest), undefined)
+  t.regex((await ruleOf(throttling, ...comes, deletes(1), ...rest)) ?? '', /^SERVICE-11/)
+  t.regex((await ruleOf(begins('following'), ...comes, undecoded, ...rest)) ?? '', /^SERVICE-11/)
+})
+
+test('BROADCAST-50: only a forwarded write gets a transaction with ThrottledOp', async (t) => {
+  const throttled = [deletes(1), fails(1, ErrorCode.ThrottledOp), answers(1, zxid(1), ErrorCode.ThrottledOp)]
+  t.is(await ruleOf(begins('following'), ...comes, ...throttled), undefined)
+  t.regex(
+    (await ruleOf(begins('leading'), greets(1), welcomes(1), ...throttled)) ?? '',
+    /returned ThrottledOp/,
+  )
+})
+
+test('SERVICE-62: a new leader accepts a client that has seen a lost write of an earlier epoch', async (t) => {
+  const hasSeen = (lastZxidSeen: bigint) => ({
+    ...greets(1),
+    request: { ...(greets(1)['request'] as object), lastZxidSeen },
+  })
+  t.is(await ruleOf(begins('leading'), hasSeen(last + 1n), welcomes(1)), undefined)
+  t.truthy(await ruleOf(begins('leading'), hasSeen(zxid(1)), welcomes(1)))
+  t.truthy(await ruleOf(begins('following'), hasSeen(last + 1n), says(true), welcomes(1)))
+})

@@ -100,6 +100,20 @@ const moves = {
   },
   propose: (model, pick) => ({ type: 'PROPOSAL', from, txn: nextTxn(model, pick) }),
   inform: (model, pick) => ({ type: 'INFORM', from, txn: nextTxn(model, pick) }),
+  /** BROADCAST-67c: a zxid that no leader of this epoch has. */
+  impossible: ({ context: { epoch } }, pick) => {
+    const txn = txnAt(makeZxid(epoch + 1, 1))
+    return choose<LearnerInput>(
+      [
+        { type: 'TRUNC', from, zxid: -1 },
+        { type: 'SNAP', from, zxid: -1, txns: [] },
+        { type: 'SNAP', from, zxid: makeZxid(epoch + 1, 0), txns: [] },
+        { type: 'PROPOSAL', from, txn },
+        { type: 'INFORM', from, txn },
+      ],
+      pick,
+    )
+  },
   proposeMembers: (model, pick) => {
     const txn = { ...nextTxn(model, 0), members: nextMembers(model, pick) }
     // RECONFIGURATION-20: at most one configuration is pending.

@@ -9,7 +9,7 @@ import {
   type FollowerContext,
   type FollowerEvent,
   followerOf,
-  isNextProposal,
+  isForOtherRole,
   isObserver,
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
@@ -138,21 +138,14 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     this.unread = this.unread.slice(1)
     this.silence = 0
     // BROADCAST-67
-    if (this.isForOtherRole(packet) || !this.step(packet)) return this.leave()
+    if (isForOtherRole(this.context, packet, this.value === 'broadcast') || !this.step(packet))
+      return this.leave()
     if (packet.type === 'SNAP') this.isReceiving = true
     if (packet.type === 'SYNC' || packet.type === 'REVALIDATE') this.trace.reports.push(packet.type)
     if (packet.type === 'UPTODATE' && this.value === 'broadcast')
       this.trace.reports.push(`serves ${this.context.epoch}`)
     // RECONFIGURATION-32
     if ('leads' in packet && this.value === 'left') this.nextLeader = packet.leads ? leader : -1
-  }
-
-  /** BROADCAST-51, BROADCAST-54: followers get proposals, and observers get commits in order. The machine trusts its leader there. */
-  private isForOtherRole(packet: FollowerEvent): boolean {
-    const { context } = this
-    if (!('txn' in packet) || !isNextProposal(context, packet)) return false
-    if (packet.type === 'PROPOSAL') return isObserver(context) && this.value === 'broadcast'
-    return !isObserver(context) || this.uncommitted.length > 0
   }
 
   /** BROADCAST-60 */

@@ -72,6 +72,7 @@ const counts: Partial<Record<Name, number>> = {
   snap: 3,
   propose: 4,
   inform: 4,
+  impossible: 5,
   proposeMembers: 3,
   informMembers: 4,
   commit: 3,

@@ -11,4 +11,5 @@ export const beyond: Readonly<Record<string, string>> = {
   'skip:skipZxids:SERVICE-20': 'a standalone server has no epochs',
   'report:touchElsewhere:SESSION-54': 'a standalone server gets no reports',
   'moved:refuseMoved:SESSION-52': "a standalone server's sessions don't move",
+  'throttle:refuseThrottled:WIRE-80': 'the runs have no throttled_op_wait_time',
 }

@@ -121,6 +121,17 @@ test.serial(
     take(ask(2, 'create /a'))
     take({ type: 'moved', connection: 2, now: 9500 })
     t.deepEqual([state.zxid, state.tree, state.outputs], [9n, before, [{ type: 'closed', connection: 2 }]])
+    take({
+      type: 'connect',
+      connection: 3,
+      request: hello,
+      address: '',
+      grant: { ...grant, sessionId: 7n },
+      now: 9500,
+    })
+    take(ask(3, 'create /a'))
+    take({ type: 'throttle', connection: 3, isForwarded: true, now: 9500 })
+    t.deepEqual([state.zxid, state.tree], [11n, before])
     for (const scenario of ofMembers)
       await runScenario(scenario, new SpecWorld(service, defaultSettings, (step) => alone.record(step)))
     t.deepEqual(

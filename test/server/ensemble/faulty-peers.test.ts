@@ -1,4 +1,4 @@
-/** No packet of a faulty leader or learner reaches an assertion, or stops a member. */
+/** No packet of a faulty leader or learner reaches an assertion, stops a member, or makes it violate the spec. */
 // runner: computes
 import { inspect } from 'node:util'
 import test from 'ava'
@@ -61,6 +61,22 @@ for (const [name, { sid = sids.voter, dbAutocreate = true, messages }] of Object
     t.truthy(peer.subject.serving)
   })
 }
+
+test('BROADCAST-43: a scripted leader’s hole fails the validation of the trace', async (t) => {
+  const peer = await ScriptedPeer.start(sids.voter)
+  await t.throwsAsync(peer.lead([leaderInfo(1), diff, proposal(first + 1n)]), { message: /^BROADCAST-43/ })
+})
+
+test('BROADCAST-52: a follower handles a counter that overflows into its leader’s epoch as the spec does', async (t) => {
+  const peer = await ScriptedPeer.start(sids.voter)
+  await peer.lead([
+    leaderInfo(1),
+    { type: 'SNAP', zxid: makeZxid(0, lastCounter) },
+    ...serve,
+    proposal(makeZxid(1)),
+  ])
+  t.truthy(peer.subject.serving)
+})
 
 /** Mostly the valid zxid; once in `oneIn` times a neighbour, or one at the boundary of an epoch. */
 function blur(random: Random, valid: Zxid, epoch: number, oneIn = 8): Zxid {
@@ -132,7 +148,9 @@ function scriptLearner(random: Random, { epochs, tree, state }: EnsembleServer):
 async function runRoles(random: Random, sent: unknown[]): Promise<ScriptedPeer> {
   const isObserver = random.below(3) === 0
   const settings = { dbAutocreate: random.below(4) > 0, syncEnabled: random.below(2) > 0 }
-  const peer = await ScriptedPeer.start(isObserver ? sids.observer : sids.voter, settings)
+  const peer = await ScriptedPeer.start(isObserver ? sids.observer : sids.voter, settings, {
+    isDisorderly: true,
+  })
   const record = <Script>(script: Script): Script => {
     sent.push(script)
     return script

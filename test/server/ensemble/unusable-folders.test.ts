@@ -6,7 +6,7 @@ import { StorageError } from '../../../src/server/storage/errors.js'
 import { ChangingMembers, threeMembers } from '../../support/changing-members.js'
 import { list } from '../../support/member-lists.js'
 import { create } from '../../support/requests.js'
-import { ScriptedPeer, sids } from '../../support/simulation/scripted-peer.js'
+import { ScriptedPeer, sids, transactionAt } from '../../support/simulation/scripted-peer.js'
 
 for (const [role, sid, file] of [
   ['leader', 3, 'acceptedEpoch'],
@@ -27,6 +27,22 @@ for (const [role, sid, file] of [
     t.true(members.failures[0] instanceof StorageError)
     t.regex(members.failures.join(), /\(no space\)\. Free or repair the disk, then restart the server$/)
   })
+
+test('BROADCAST-56: an observer that can’t save its unlogged writes stops, with a valid trace', async (t) => {
+  const peer = await ScriptedPeer.start(sids.observer, { syncEnabled: false })
+  await peer.lead([
+    { type: 'LEADERINFO', epoch: 1, protocolVersion: 0x10000 },
+    { type: 'DIFF', zxid: 0n },
+    { type: 'NEWLEADER', epoch: 1, config: null },
+    { type: 'UPTODATE', zxid: -1n },
+    { type: 'INFORM', transaction: transactionAt(makeZxid(1, 1)) },
+  ])
+  await peer.endRole()
+  peer.member(sids.observer).disk.fault = (operation) => {
+    if (operation === 'create') throw new Error('no space')
+  }
+  await t.throwsAsync(peer.lead([]), { instanceOf: StorageError })
+})
 
 test('BROADCAST-14: a member without epoch files keeps its epoch when its log is truncated', async (t) => {
   const old = await threeMembers()

@@ -72,6 +72,8 @@ const untaken: Readonly<Record<string, string>> = {
   'follower discovery.awaitingLeaderInfo LEADERINFO': 'three epochs: spec/ensemble/scenarios has it',
   'follower synchronization.awaitingSync TRUNC':
     'a cut through a snapshot takes three servers, an observer and three epochs: snapshot-not-cut.txt has it',
+  'follower elected DISK_ERROR':
+    'a learner of the walks connects at once: test/model/broadcast.test.ts has it',
   'follower synchronization.truncating DISK_ERROR': 'takes a cut log, so three servers and two epochs',
   'follower synchronization.awaitingSync DIFF': 'as TRUNC: who starts over',
   'leader RECONFIG': 'members change in spec/reconfiguration/changing-members.test.ts',

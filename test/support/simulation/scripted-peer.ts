@@ -2,6 +2,7 @@
 import { OpCode, type Zxid } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener } from '../../../src/base/platform/peer-network.js'
 import { Random } from '../../../src/base/random/random.js'
+import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { leaderPacket } from '../../../src/core/wire/peer/leader-message-bytes.js'
@@ -11,6 +12,7 @@ import type { ServerConfig } from '../../../src/server/config/config.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../../src/server/ensemble/ensemble-server.js'
 import { writeSnapshotStream } from '../../../src/server/storage/snapshot/snapshot-stream.js'
+import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
 import { configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { logMessagesTo } from '../loggers.js'
 import { hostOf, SimulatedMachines } from './simulated-machines.js'
@@ -34,17 +36,27 @@ export class ScriptedPeer extends SimulatedMachines {
   link: Link | undefined
   /** Ends the member's election, while it has one. */
   private decide: ((leader: bigint) => void) | undefined
+  private validator!: MemberValidator
 
-  private constructor(private readonly sid: number) {
+  private constructor(
+    private readonly sid: number,
+    private readonly isDisorderly: boolean,
+  ) {
     super(new Random(1))
   }
 
-  static async start(sid: number, settings: Partial<ServerConfig> = {}): Promise<ScriptedPeer> {
-    const peer = new ScriptedPeer(sid)
+  /** The spec validates the member's trace, and the order of its leader's packets unless `isDisorderly` is set. */
+  static async start(
+    sid: number,
+    settings: Partial<ServerConfig> = {},
+    { isDisorderly = false } = {},
+  ): Promise<ScriptedPeer> {
+    const peer = new ScriptedPeer(sid, isDisorderly)
     const member = peer.install(sid, {
       config: { ...config, ...settings },
       ensemble: ensemble!,
       logger: logMessagesTo(peer.log, 'info', 'warn', 'error'),
+      stepped: (event) => peer.validate(event),
       holdsSync: (finish) => {
         peer.queue.after(1, finish)
         return true
@@ -65,7 +77,7 @@ export class ScriptedPeer extends SimulatedMachines {
     return this.server(this.sid)
   }
 
-  /** Throws if the member has stopped, or has logged a failed assertion. */
+  /** Throws if the member has stopped, has violated the spec, or has logged a failed assertion. */
   override async pass(ms: number, isOver = () => false): Promise<void> {
     await super.pass(ms, () => this.failures.length > 0 || isOver())
     if (this.failures.length > 0) throw this.failures[0]!
@@ -102,6 +114,16 @@ export class ScriptedPeer extends SimulatedMachines {
     this.link?.close()
     this.link = undefined
     await this.until('the member looks for a leader', () => this.decide !== undefined)
+  }
+
+  private validate(event: TraceEvent): void {
+    if (this.failures.length > 0) return
+    // A server's first event begins a new process.
+    if (event.seq === 1) this.validator = new MemberValidator(undefined, this.isDisorderly)
+    const rejection = this.validator.accept(event)
+    if (rejection === undefined) return
+    const { rule, why, allowed } = rejection
+    this.failures.push(new Error(`${rule}: ${why}; the spec allows ${allowed.join(', ')}`))
   }
 
   private elect(leader: number): void {

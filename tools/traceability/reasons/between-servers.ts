@@ -175,11 +175,6 @@ export const betweenServers: readonly Reason[] = [
     because: "it describes Apache's releases, and requires nothing of a server",
   },
   {
-    rules: ['BROADCAST-67'],
-    forms: ['machine'],
-    because: 'the machines only talk to each other, so such packets never arrive (BROADCAST-82)',
-  },
-  {
     rules: ['BROADCAST-69'],
     forms: ['machine'],
     because: 'it limits memory, and the machines count no bytes',

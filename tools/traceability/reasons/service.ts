@@ -29,7 +29,6 @@ export const ofService: readonly Reason[] = [
   {
     rules: [
       'WIRE-18',
-      'WIRE-80',
       'WIRE-81',
       'WIRE-82',
       'WIRE-83',
