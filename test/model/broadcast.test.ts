@@ -38,7 +38,7 @@ test.serial(
       for (const [name, scope] of Object.entries(learnerScopes))
         t.log(`${name}: ${comparePaths(learnerRole, scope)} paths`)
     })
-    t.deepEqual(coverage.missed(learnerMachine, specFollower), [])
+    t.deepEqual(coverage.missedOutcomes(learnerMachine, specFollower), [])
     const carried = [
       20, 24, 25, 26, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 52, 55, 56, 59, 60, 63, 64, 66,
     ]
@@ -54,7 +54,7 @@ test.serial(
       for (const [name, scope] of Object.entries(leaderScopes))
         t.log(`${name}: ${comparePaths(leaderRole, scope)} paths`)
     })
-    t.deepEqual(coverage.missed(leaderMachine, learnerHandlerMachine, specLeader, specHandler), [])
+    t.deepEqual(coverage.missedOutcomes(leaderMachine, learnerHandlerMachine, specLeader, specHandler), [])
     const carried = [21, 22, 23, 27, 28, 29, 30, 37, 38, 39, 51, 53, 54, 57, 59, 61, 62, 66]
     t.deepEqual(coverage.missedRules(specLeader, carried), [])
   },

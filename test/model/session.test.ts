@@ -8,10 +8,18 @@ import fc from 'fast-check'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
+import { connectionMachine } from '../../src/server/connection/connection-machine.js'
 import { runs } from '../support/runs.js'
+import { connectionProbes } from './server/client-probes.js'
 import { compare, Comparison } from './session/comparison.js'
 import { localSessionPaths, sessionPaths } from './session/paths.js'
-import { keepAlivePrograms, plainPrograms, programs, regressions } from './session/programs.js'
+import {
+  interruptedHandshake,
+  keepAlivePrograms,
+  plainPrograms,
+  programs,
+  regressions,
+} from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -20,11 +28,19 @@ test.serial(
   'SESSION-10 to SESSION-99: blocks and paths take every transition of the spec’s machines and of the server’s',
   async (t) => {
     const coverage = new TransitionCoverage()
+    const paths = [...plainPrograms, interruptedHandshake, ...localSessionPaths(), ...sessionPaths()]
     await coverage.during(async () => {
-      for (const program of [...plainPrograms, ...localSessionPaths(), ...sessionPaths()])
-        await compare(program, coverage)
+      for (const program of paths) await compare(program, coverage)
     })
-    t.deepEqual(coverage.missed(sessionMachine, localSessionMachine, sessionLifeMachine), [])
+    t.deepEqual(coverage.missedOutcomes(sessionMachine, localSessionMachine, sessionLifeMachine), [])
+    t.deepEqual(
+      coverage.missedOutcomes(connectionMachine).filter((each) => /CONNECT|SESSION-/.test(each)),
+      // A session can't end before its creation is committed, so only a server that stops takes this one.
+      ['connection.establishing: END #1 SESSION-34 SESSION-44'],
+    )
+    // The session's machines have no stops, bad frames, words or failed logins, so these paths run without them.
+    for (const probe of connectionProbes) await coverage.during(probe)
+    t.deepEqual(coverage.missedOutcomes(connectionMachine), [])
   },
 )
 

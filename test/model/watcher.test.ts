@@ -23,15 +23,16 @@ test.serial(
   async (t) => {
     const coverage = new TransitionCoverage()
     const service = serviceOverMachine(coverage)
+    const paths = [...watcherPaths()]
     await coverage.during(() => {
-      for (const { approach, modes, rest } of watcherPaths()) {
+      for (const { approach, modes, rest } of paths) {
         const pair = new Lockstep(service, defaultSettings)
         play(pair, [connect('a'), connect('b'), ...approach])
         t.deepEqual(setIn(modesOf(pair.state.watches as Watches, '/p', 1)), setIn(modes))
         play(pair, rest)
       }
     })
-    t.deepEqual(coverage.missed(watchTablesMachine, watchEntryMachine), [])
+    t.deepEqual(coverage.missedOutcomes(watchTablesMachine, watchEntryMachine), [])
   },
 )
 

@@ -201,6 +201,7 @@ function enabled(rows: readonly Row[], context: unknown, event: unknown): Row | 
     latest.name = row.guard ?? ''
     latest.calls++
     if (verdictOf(row.guard, row.check({ context, event }, row.checkParams))) return row
+    transitionWatch.declined?.(row.definition)
   }
   return undefined
 }

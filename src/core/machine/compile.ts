@@ -91,6 +91,7 @@ export function compile<Machine extends AnyStateMachine>(
     if (rows === undefined || finals[state]) return undefined
     for (const row of rows) {
       if (row.check === undefined || row.check(context, event)) return row
+      transitionWatch.declined?.(row.definition)
     }
     return undefined
   }

@@ -9,9 +9,16 @@ export class CompileError extends Error {
 export type Transition = NonNullable<ReturnType<AnyStateNode['transitions']['get']>>[number]
 export type Params = Record<string, unknown> | undefined
 
-/** The observer sees each transition that any compiled machine takes. The model tests measure their coverage with it. */
-export const transitionWatch: { observer: ((taken: Transition) => void) | undefined } = {
+/**
+ * `observer` sees each transition that any compiled machine takes, and `declined` each one whose guard is false. The model
+ * tests measure their coverage with them.
+ */
+export const transitionWatch: Record<
+  'observer' | 'declined',
+  ((transition: Transition) => void) | undefined
+> = {
   observer: undefined,
+  declined: undefined,
 }
 
 /** A leaf state's path as xstate's nested value. */

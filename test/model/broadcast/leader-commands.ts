@@ -102,6 +102,9 @@ const moves = {
       model.stageOf(sid) === 'synchronizing',
       pick % 2 === 0 ? { type: 'SYNCHRONIZED', to: sid, fuzzy: [] } : { type: 'PROGRESS', from: sid },
     ),
+  /** The end of a snapshot is reported for a learner that awaits none. */
+  straySnapshot: (model, to) =>
+    only(model.stageOf(to) === 'newLeader', { type: 'SYNCHRONIZED', to, fuzzy: [] }),
   ack: packet((model, from, pick) => {
     const [last, first] = [model.ackedBy(from), makeZxid(model.context.epoch, 0)]
     const isDue = model.stageOf(from) === 'uptodate' && last < model.context.lastProposed

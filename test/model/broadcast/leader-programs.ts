@@ -193,6 +193,18 @@ export const leaderScopes: Readonly<Record<string, Scope<LeaderSetup, Command, L
     ],
     (model) => stages(model) + model.connections.size,
   ),
+  'learners with newer members': scope(
+    versioned,
+    [],
+    [...progress, ['advance', 2], ['connect', 3, picks.newer], ['connect', observer, picks.newer]],
+    stages,
+  ),
+  'a stray end of a snapshot': scope(
+    {},
+    [],
+    [...progress, ['advance', 2], ['advance', 3], ['straySnapshot', 3]],
+    stages,
+  ),
   'five voters': scope(
     { participants: [1, 2, 3, 4, 5] },
     [],

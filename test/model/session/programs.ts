@@ -105,6 +105,12 @@ export const plainPrograms: readonly Program[] = Object.values(blocks).flatMap((
   ).map(([kind, chosen]) => ({ kind, commands: block({ ...chosen, requests: ['write', 'read'] }) })),
 )
 
+/** A client disconnects while its handshake waits for the leader's confirmation. */
+export const interruptedHandshake: Program = {
+  kind: 'global',
+  commands: [open('a', 1), lag(2), renew('b', 2), disconnect('b'), catchUp, send('a', 'write')],
+}
+
 /** Each sends only one kind of request for longer than its session's timeout, to the leader or to a learner. */
 export const keepAlivePrograms: readonly Program[] = (
   ['read', 'auth', 'write', 'own', 'ownInMulti'] as const

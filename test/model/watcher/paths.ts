@@ -72,6 +72,14 @@ function changes(isPresent: boolean): CausedEvent[] {
     withParentWatched(byB({ type: 'DELETED', at: 'here' }, 'delete /p')),
     byB({ type: 'CHILDREN_CHANGED', at: 'here' }, 'create /p/y'),
     byB({ type: 'DATA_CHANGED', at: 'below' }, 'multi create /p/y; create /p/y/z; setData /p/y/z'),
+    byB({ type: 'DELETED', at: 'below' }, 'multi create /p/y; delete /p/y'),
+    // A child's creation uses up the child watch, so it is set again before the grandchild's.
+    {
+      type: 'CHILDREN_CHANGED',
+      at: 'below',
+      actions: [send('b', 'create /p/y'), send('a', 'getChildren /p watch'), send('b', 'create /p/y/z')],
+    },
+    byA({ type: 'EXISTS', err: ErrorCode.BadArguments }, 'exists /p\\u0000 watch'),
     // WATCHER-67: a missed change sets no watch, and sends no notification.
     byA(
       { type: 'SET_EXIST', relativeZxid: 0n, node: zxids },
