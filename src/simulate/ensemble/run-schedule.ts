@@ -12,7 +12,8 @@ import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
 import type { ProofResult } from './oracle/proof-steps.js'
 import { Violation } from './oracle/violation.js'
-import { type EnsembleOptions, SimulatedEnsemble } from './simulated-ensemble.js'
+import type { EnsembleOptions } from './options.js'
+import { SimulatedEnsemble } from './simulated-ensemble.js'
 import { isLeftOut, type SimulatedMember } from './simulated-member.js'
 
 /** Milliseconds without faults until all servers and clients must be served. */

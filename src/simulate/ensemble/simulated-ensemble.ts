@@ -1,7 +1,6 @@
 /** Wires up one deterministic simulation: the real server code on simulated machines, the network, the clients and the oracles. */
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedData } from '../../server/ensemble/role.js'
 import { readConfig } from '../../server/config/read-config.js'
@@ -12,12 +11,13 @@ import { Liveness } from '../liveness/liveness.js'
 import { Overload } from '../overload/overload.js'
 import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
-import { type Workloads, workloads } from '../recipes/workloads.js'
+import { workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import { isAboutMembers, type Keys, type Schedule } from './fault.js'
+import type { EnsembleOptions } from './options.js'
 import { AbstractState } from './oracle/abstract-state.js'
 import { ActiveMembers, checkRefusal } from './oracle/active-members.js'
 import { ClientHistory, type SharedHistory } from './oracle/client-history.js'
@@ -28,7 +28,7 @@ import { Roles } from './oracle/roles.js'
 import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
 import { DurableQuorum } from './oracle/durable-quorum.js'
-import { checkSnapshotName } from './oracle/snapshot-names.js'
+import { checkSnapshot } from './oracle/snapshot-names.js'
 import { SpecOrder } from './oracle/spec-order.js'
 import { checkStop } from './oracle/stops.js'
 import { Timeliness } from './oracle/timeliness.js'
@@ -40,32 +40,9 @@ import { ReachedStates } from './reached.js'
 import { ReadOnlyReader } from './read-only-reader.js'
 import { SimulatedNetwork } from './network.js'
 import { SimulatedClient } from './simulated-client.js'
-import { type MemberControl, SimulatedMember } from './simulated-member.js'
+import { SimulatedMember } from './simulated-member.js'
 import { Story } from './story.js'
 import type { Requests } from './workload.js'
-
-/** A run that follows steps instead of a schedule. */
-export interface EnsembleControl {
-  /** Settings of the servers that replace the usual ones. */
-  readonly config: Readonly<Record<string, number | string | boolean>>
-  member(sid: number): MemberControl
-  committed(transaction: Transaction): void
-}
-
-export interface EnsembleOptions {
-  readonly logger?: (sid: bigint) => Logger
-  readonly steering?: EnsembleControl
-  /** Called for every step of a server, in order. */
-  readonly tracer?: (event: TraceEvent) => void
-  /** Called with each line of the story. */
-  readonly told?: (line: string) => void
-  /** The recipes that a schedule can name. */
-  readonly recipes?: Workloads
-  /** Whether the servers' steps are compared with the proved protocol. Their disks must be empty at the start. */
-  readonly followsProof?: boolean
-  /** With false, servers never resign, abstain or delay writes for a learner. */
-  readonly hasWatchdogs?: boolean
-}
 
 /** The numbers of the independent random streams that the seed gives. Stream 1 generates the schedule. */
 const streams = { network: 2, reader: 50, members: 100, clients: 1000 }
@@ -146,9 +123,8 @@ export class SimulatedEnsemble {
     const readKeys = (own: Keys = {}) => readConfig(configFile(sids, servers, { ...keys, ...own }), 'zoo.cfg')
     const { config, ensemble } = readKeys()
     const weighted = specGroups(ensemble!)
-    const votersOfEach = () =>
-      this.active.voters.map((voters) => this.members.filter(({ sid }) => voters.has(sid)))
-    this.disks = new DurableQuorum(votersOfEach, this.durable, weighted)
+    const deciding = () => this.active.voters.map((of) => this.members.filter(({ sid }) => of.has(sid)))
+    this.disks = new DurableQuorum(deciding, this.durable, weighted)
     this.faults = new InjectedFaults(this.queue, sids, config)
     this.active = new ActiveMembers(ensemble!)
     this.roles = new Roles(this.faults, this.active)
@@ -234,9 +210,8 @@ export class SimulatedEnsemble {
           established: (...of) => this.established(...of),
           stepped: (event) => this.checkStep(sid, event),
           synced: () => this.validate(() => this.proof?.synced(this.member(sid))),
-          ...(schedule.settings && {
-            renames: (path) => this.validate(() => checkSnapshotName(this.member(sid), path)),
-          }),
+          renames:
+            schedule.settings && ((path) => this.validate(() => checkSnapshot(this.member(sid), path))),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: small === undefined && seed % clientsTraced === 0,
           failed: (of, error) => this.failed(of, error),

@@ -1,24 +1,20 @@
 /** A simulated machine that runs a member of an ensemble. Only its disk survives a crash. */
-import type { Zxid } from '../../../spec/vocabulary/index.js'
-import { silent, type Logger } from '../../base/platform/logger.js'
-import type { Random } from '../../base/random/random.js'
+import { silent } from '../../base/platform/logger.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import { setKey } from '../../server/config/read-config.js'
 import { foldersOf, makeFolders } from '../../server/storage/folders.js'
 import { nodeHash } from '../../server/io/hash.js'
-import { defaultConfig, type ServerConfig } from '../../server/config/config.js'
-import { type EnsembleConfig, hasSameVotes } from '../../server/config/ensemble-config.js'
+import { defaultConfig } from '../../server/config/config.js'
+import { hasSameVotes } from '../../server/config/ensemble-config.js'
 import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
-import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { MemberTrace } from '../../server/ensemble/member-trace.js'
 import { NameCache } from '../../server/ensemble/name-cache.js'
-import type { EstablishedData, MemberEvents } from '../../server/ensemble/role.js'
-import { deriveLimits, type Scale } from '../../server/limits.js'
+import type { MemberEvents } from '../../server/ensemble/role.js'
+import { deriveLimits } from '../../server/limits.js'
 import { StorageError } from '../../server/storage/errors.js'
-import type { TraceEvent, Tracer } from '../../server/trace/trace-event.js'
-import type { Transaction } from '../../core/tree/txn.js'
+import type { Tracer } from '../../server/trace/trace-event.js'
 import { SimulatedDisk } from '../simulated-disk.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
@@ -27,7 +23,8 @@ import type { Keys } from './fault.js'
 import { ClientPort } from './client-port.js'
 import { ConfigFolder } from './config-folder.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
-import type { SimulatedNetwork } from './network.js'
+import type { SimulatedMemberOptions } from './options.js'
+import { watchProposals } from './oracle/active-members.js'
 import { DurableData } from './oracle/durable-data.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
 import { SlowHousekeeping } from './slow-housekeeping.js'
@@ -51,43 +48,6 @@ export const simulatedProcess = {
  * ones, with its connections closed (`synced`).
  */
 export type Crash = 'kill' | 'synced' | CrashKind
-
-/** Controls a member's network, elections and disk, instead of chance and time. */
-export interface MemberControl {
-  network(own: PeerNetwork): PeerNetwork
-  /** Undefined for the member's own elections. */
-  elect(decided: (leader: bigint) => void): ElectionService | undefined
-  /** A sync has begun. Whether it is held: then `finish` ends it. */
-  holdsSync(finish: () => void): boolean
-}
-
-interface SimulatedMemberOptions {
-  readonly sid: bigint
-  readonly host: string
-  readonly network: SimulatedNetwork
-  readonly random: Random
-  readonly ensemble: EnsembleConfig
-  readonly config: Partial<ServerConfig>
-  readonly scale?: Scale | undefined
-  readonly mayIntervene?: () => boolean
-  readonly logger?: Logger
-  readonly steering?: MemberControl
-  readonly appended: (sid: bigint, transaction: Transaction, after: Zxid) => void
-  readonly committed: (sid: bigint, transaction: Transaction, after: Zxid) => void
-  /** A leader has a quorum, or a learner begins to serve. */
-  readonly established: (sid: bigint, epoch: number, isLeader: boolean, data: EstablishedData) => void
-  /** Its disk has synced a file or a folder. */
-  readonly synced?: () => void
-  /** A file is about to be renamed. */
-  readonly renames?: (path: string) => void
-  readonly lostDisk?: () => void
-  /** A step of one of its roles, as an event of a trace. */
-  readonly stepped: (event: TraceEvent) => void
-  /** Whether clients' requests and replies are traced too. */
-  readonly tracesClients: boolean
-  /** The server has stopped on its own. */
-  readonly failed: (sid: bigint, error: Error) => void
-}
 
 export class SimulatedMember {
   readonly clockError: ClockError = { rate: 1, ahead: 0, skipped: 0 }
@@ -211,6 +171,7 @@ export class SimulatedMember {
       files: this.kept,
       own,
     })
+    watchProposals(this, configuration)
     this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
     const server: EnsembleServer = new EnsembleServer(
       {

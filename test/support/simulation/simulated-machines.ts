@@ -11,8 +11,8 @@ import { clientPort } from '../../../src/simulate/ensemble/config-file.js'
 import { EventQueue } from '../../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../../src/simulate/ensemble/machine-clock.js'
 import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
+import type { MemberControl } from '../../../src/simulate/ensemble/options.js'
 import {
-  type MemberControl,
   noCompression,
   SimulatedMember,
   simulatedProcess,

@@ -10,9 +10,17 @@ import {
   verifierOf,
   versionOf,
 } from '../../../server/config/ensemble-config.js'
+import type { Configuration } from '../../../server/ensemble/configuration.js'
+import { StorageError } from '../../../server/storage/errors.js'
 import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'
-import type { SimulatedMember } from '../simulated-member.js'
 import { Violation } from './violation.js'
+
+interface Machine {
+  readonly sid: bigint
+  readonly server: { readonly serving: string | undefined } | undefined
+  readonly hasFailedToWrite: boolean
+  hasFailedToStore: boolean
+}
 
 export class ActiveMembers {
   /** The number of committed changes. */
@@ -91,8 +99,21 @@ export class ActiveMembers {
   }
 }
 
-/** RECONFIGURATION-11: a leader proposes SystemError only if its disk has refused a write. */
-export function checkRefusal(member: SimulatedMember, { txn }: Transaction): void {
+/** RECONFIGURATION-11: a failure to store a proposal justifies SystemError, wherever in the storage it arises. */
+export function watchProposals(member: Machine, configuration: Configuration): void {
+  const propose = configuration.propose.bind(configuration)
+  configuration.propose = (text) => {
+    try {
+      propose(text)
+    } catch (error) {
+      member.hasFailedToStore ||= error instanceof StorageError
+      throw error
+    }
+  }
+}
+
+/** RECONFIGURATION-11: a leader proposes SystemError only if its storage has refused a write. */
+export function checkRefusal(member: Machine, { txn }: Transaction): void {
   if (txn.op !== 'error' || txn.err !== ErrorCode.SystemError || member.server?.serving !== 'leading') return
   if (!member.hasFailedToStore && !member.hasFailedToWrite)
     throw new Violation(

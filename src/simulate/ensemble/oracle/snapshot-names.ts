@@ -8,7 +8,7 @@ import type { SimulatedMember } from '../simulated-member.js'
 import { Violation } from './violation.js'
 
 /** @param path of a file that is about to be renamed */
-export function checkSnapshotName({ sid, disk }: SimulatedMember, path: string): void {
+export function checkSnapshot({ sid, disk }: SimulatedMember, path: string): void {
   const [, digits] = /\/tmp\.snapshot\.([\da-f]+)/.exec(path) ?? []
   if (digits === undefined || disk.size(path) === 0) return
   const named = BigInt(`0x${digits}`)
