@@ -39,8 +39,8 @@ export function parseListFile(bytes: Buffer, file: string): ListFile {
     new ConfigError(
       `${file} is damaged (${problem}); write the current members to zoo.cfg, remove this file, and start again`,
     )
-  // The version is the last line, so a truncated file lacks it.
-  if (!/^version=\w+[\r\n]/m.test(text)) throw damaged('it has no complete line version')
+  // The version is the last line, so a truncated file lacks it or its epoch's digits.
+  if (!/^version=(\w+\s|0|\w{9})/m.test(text)) throw damaged('it has no complete line version')
   const [[owner], [overrides], [enabled]] = [
     comments('of'),
     comments('overrides'),

@@ -119,7 +119,7 @@ export class StoredLists {
     this.active = active
     // A killed server may have renamed a file that isn't durable yet.
     if (this.written.size > 0) this.change(listFiles.active, () => disk.fsyncFolder(dataDir))
-    // PROOF-83: a pending list stays until the newer active one of `zoo.cfg` is stored.
+    // RECONFIGURATION-52: a pending list stays until the newer active one of `zoo.cfg` is stored.
     if (row === 'current' && pending === undefined) this.writeActive(active)
     if (pending === undefined) this.dropSeen()
     else this.writePending(pending)

@@ -274,7 +274,12 @@ test('RECONFIGURATION-61 to RECONFIGURATION-63: a change of members is a write o
   t.regex((await ruleOf(allowed, ...asks1, decided(ErrorCode.NoAuth))) ?? '', /^RECONFIGURATION-61/)
   const guarded = { ...allowed, settings: { ...settings, skipAcl: false } }
   t.regex((await ruleOf(guarded, ...asks1, decided(0, data))) ?? '', /^RECONFIGURATION-11/)
-  t.regex((await ruleOf(begins('following'), ...asks1, decided(pending))) ?? '', /^SERVICE-36|^WIRE-56/)
+  // Only the leader's reconfigEnabled decides.
+  t.is(await ruleOf(begins('following'), ...asks1, decided(pending), replies(1, 1, pending), stop), undefined)
+  t.regex(
+    (await ruleOf(begins('leading'), greets(1), welcomes(1), asked, decided(pending))) ?? '',
+    /^SERVICE-36|^WIRE-56/,
+  )
 })
 
 const throttling = { ...begins('following'), settings: { ...defaultSettings, throttlesRequests: true } }

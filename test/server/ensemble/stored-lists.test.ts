@@ -142,7 +142,7 @@ test('ensemble.active opens as Windows saves it', (t) => {
 test('a truncated ensemble.active is refused, and the advice repairs it', (t) => {
   const disk = grown()
   const text = disk.read('/data/ensemble.active').toString()
-  for (let length = 0; length < text.length - 1; length++) {
+  for (let length = 0; length < text.trimEnd().length; length++) {
     put(disk, 'ensemble.active', text.slice(0, length))
     t.throws(() => open(disk, '1'), {
       message:

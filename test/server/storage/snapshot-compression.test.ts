@@ -99,5 +99,12 @@ for (const method of ['checked', 'gz', 'snappy'] as const)
     const saved = saveSnapshot(place, tree, [])
     const header = { clientId: 1n, cxid: 1, zxid: 1n, time: 0, type: 5 }
     tree.apply({ header, txn: { op: 'setData', path: '/', data: null, version: 1 } }, () => {})
-    t.is(readSnapshot(snapshotChunks(disk, (await saved)!, nodeCompression), {}, 0n).tree.get('/')!.mzxid, 0n)
+    t.is(
+      readSnapshot(
+        snapshotChunks(disk, (await saved)!, nodeCompression),
+        { extendedTypes: false },
+        0n,
+      ).tree.get('/')!.mzxid,
+      0n,
+    )
   })
