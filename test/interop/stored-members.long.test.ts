@@ -181,6 +181,29 @@ test.serial('RECONFIGURATION-53: a member becomes standalone only by an operator
   const ensemble = await grown(t, 'zoospec', 'zoospec', 'zoospec')
   await ensemble.kill(1, 2, 3)
   const file = pathOf(ensemble, 1, 'zoo.cfg')
+  const other = pathOf(ensemble, 2, 'zoo.cfg')
+  const settings = readFileSync(other, 'utf8').replace(
+    'standaloneEnabled=false',
+    `clientPort=${ensemble.clientPort(2)}`,
+  )
+  const [pointer, dynamic] = /^dynamicConfigFile=(.*)/m.exec(settings)!
+  writeFileSync(other, settings)
+  writeFileSync(dynamic!, '')
+  ensemble.start(2)
+  const [stored] = await logged(ensemble, 2, /lists no server, but (\S+) has this server's ensemble/)
+  await ensemble.kill(2)
+  writeFileSync(
+    dynamic!,
+    readFileSync(stored!, 'utf8')
+      .match(/^server\..*\n/gm)!
+      .join(''),
+  )
+  for (const sid of [2, 3]) ensemble.start(sid)
+  await ensemble.untilServing(2, 3)
+  await ensemble.kill(2, 3)
+  writeFileSync(other, settings.replace(pointer, 'clientPortAddress=127.0.0.1'))
+  ensemble.start(2)
+  await until('it serves alone', async () => (await ensemble.mode(2)) === 'standalone')
   writeFileSync(file, readFileSync(`${file}.bak`, 'utf8').replace('standaloneEnabled=false', ''))
   ensemble.start(1)
   await choose(ensemble, 1, 'but configuration')

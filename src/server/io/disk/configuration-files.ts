@@ -7,6 +7,7 @@ import { basename, dirname, resolve } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 import type { ServerConfig } from '../../config/config.js'
+import { ConfigError } from '../../config/config-error.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
 import { configText, type EnsembleConfig, versionOf } from '../../config/ensemble-config.js'
 import type { Member } from '../../config/members.js'
@@ -39,14 +40,18 @@ export function listsOnDisk(
   })
 }
 
-/** RECONFIGURATION-52: throws ConfigError if a standalone server's line is that of a member with other stored voters. */
+/** RECONFIGURATION-52: throws ConfigError if a member with stored lists would run standalone by mistake. */
 export function checkStandalone(
-  { config, alone }: ReadConfig,
+  { config, alone, membersFile, places }: ReadConfig,
   zooCfg: string | undefined,
   logger: Logger,
 ): void {
   const stored = resolve(config.dataDir, listFiles.active)
   if (!existsSync(stored)) return
+  if (alone === undefined && places.has('dynamicConfigFile'))
+    throw new ConfigError(
+      `${membersFile} lists no server, but ${stored} has this server's ensemble; copy its lines server.N there, or remove the line dynamicConfigFile to run standalone`,
+    )
   for (const sid of alone?.members.keys() ?? [])
     listsOnDisk(sid, alone!, zooCfg, config, logger).checkStandalone()
   logger.warn(
