@@ -206,7 +206,12 @@ function lastQueued({ notLogged, pending, database }: FollowerContext): Zxid {
   return notLogged.at(-1)?.zxid ?? pending.at(-1)?.zxid ?? database.lastProcessed
 }
 
-/** BROADCAST-67c: false for a packet that would damage the learner's data. The machine has no transition for it. */
+export const hasPossibleZxid = (_: FollowerContext, { zxid }: On<'TRUNC' | 'SNAP'>): boolean => zxid >= 0
+
+/**
+ * BROADCAST-67c: false for a packet that a learner should refuse, by `GIVE_UP`. That is no MUST, so the machine can also take one
+ * whose zxid is possible. A variant's leader may rely on that, as one that continues in the next epoch does.
+ */
 export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean {
   const { epoch, pending, toLog, disk } = follower
   switch (event.type) {
@@ -238,8 +243,8 @@ export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, 
 /** A learner that accepted a gap would lack a transaction, while its last zxid claims that it has all. */
 export const isNextProposal = (
   follower: FollowerContext,
-  event: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
-): boolean => follows(event.txn.zxid, lastQueued(follower)) && isSafe(follower, event)
+  { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
+): boolean => follows(txn.zxid, lastQueued(follower))
 
 /** Whether a COMMIT names the oldest buffered proposal that isn't committed yet. */
 export const isCommitOfKept = (
@@ -380,8 +385,8 @@ const hasOtherRole = (follower: FollowerContext, after: Ensemble): boolean =>
 
 // Broadcast
 
-export const isNextCommit = (follower: FollowerContext, event: On<'COMMIT'>): boolean =>
-  follower.pending[0]?.zxid === event.zxid && isSafe(follower, event)
+export const isNextCommit = ({ pending }: FollowerContext, { zxid }: On<'COMMIT'>): boolean =>
+  pending[0]?.zxid === zxid
 export const hasToLog = ({ toLog }: FollowerContext): boolean => toLog.length > 0
 
 export const takeProposal = (follower: FollowerContext, { txn }: On<'PROPOSAL'>): FollowerContext => ({
@@ -417,7 +422,7 @@ export const isMoved = (
   !leads || hasOtherRole(follower, activate(follower.ensemble, proposedBy(txn ?? follower.pending[0]!)))
 
 export const isNextActivation = (follower: FollowerContext, event: On<'COMMITANDACTIVATE'>): boolean =>
-  follower.pending[0]?.zxid === event.zxid && isSafe(follower, event)
+  follower.pending[0]?.zxid === event.zxid
 
 export const isNextActivationThatMoves = (
   follower: FollowerContext,

@@ -36,7 +36,7 @@ export const followerMachine = setup({
     isNewEpoch: when<'LEADERINFO'>(actions.isNewEpoch),
     isAcceptedEpoch: when<'LEADERINFO'>(actions.isAcceptedEpoch),
     startsOver: when(actions.startsOver),
-    isSafe: when<'TRUNC' | 'SNAP'>(actions.isSafe),
+    hasPossibleZxid: when<'TRUNC' | 'SNAP'>(actions.hasPossibleZxid),
     isWithinSnapshot: when<'TRUNC'>(actions.isWithinSnapshot),
     isInSnapshot: when<'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'INFORMANDACTIVATE'>(
       actions.isInSnapshot,
@@ -208,7 +208,7 @@ export const followerMachine = setup({
                 meta: { rule: 'BROADCAST-41', clause: 'b', way: 'error' },
               },
               {
-                guard: 'isSafe',
+                guard: 'hasPossibleZxid',
                 target: 'truncating',
                 actions: 'beginTrunc',
                 description: 'TRUNC: it has too much',
@@ -216,7 +216,7 @@ export const followerMachine = setup({
               },
             ],
             SNAP: {
-              guard: 'isSafe',
+              guard: 'hasPossibleZxid',
               target: 'receiving',
               actions: 'takeSnapshotOver',
               description: 'it learns how they differ',

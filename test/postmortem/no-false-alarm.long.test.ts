@@ -94,10 +94,14 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
 })
 
 test('SESSION-53: an ensemble heals after its deposed leader has renewed a session that has ended', async (t) => {
-  const healed = []
-  for await (const { files, isHealed } of copiesOf(drawSchedule(7_423_590, sizes[3]!, faults[3])))
-    if (isHealed) healed.push(postmortem(files, { compression: noCompression, progress: () => {} }))
-  t.is(healed[0]?.report.verdict, 'clean')
+  for await (const copy of copiesOf(drawSchedule(7_423_590, sizes[3]!, faults[3]))) {
+    if (!copy.isHealed) continue
+    const { verdict, causes } = postmortem(copy.files, {
+      compression: noCompression,
+      progress: () => {},
+    }).report
+    t.is(verdict, isUndecidable(causes, copy) ? 'unknown' : 'clean')
+  }
 })
 
 test('SESSION-96: a damaged record after the upgrade of a local session is no sign of a commit', async (t) => {

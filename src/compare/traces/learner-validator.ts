@@ -156,8 +156,9 @@ export class LearnerValidator {
   private mayRefuse(packet: FollowerEvent): boolean {
     const { value } = this
     const context = this.context!
+    if (!isSafe(context, packet)) return true
     if (spec.can(value, context, packet)) return isForOtherRole(context, packet, value === 'broadcast')
-    return this.hasFaultyPeers || !isSafe(context, packet)
+    return this.hasFaultyPeers
   }
 
   /** The spec models only forwarded writes. Any other forwarded request is simply expected among the sent packets. */

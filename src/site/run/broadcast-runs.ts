@@ -93,7 +93,7 @@ export const pairRun: RunnablePoster<Queues> = {
     isNewEpoch: 'the leader’s epoch is later than any that the follower has accepted',
     isAcceptedEpoch: 'the follower has accepted this epoch before',
     startsOver: 'the follower has asked as an empty server',
-    isSafe: 'the leader can have that zxid',
+    hasPossibleZxid: 'the leader can have that zxid',
     isWithinSnapshot: 'the writes to remove are in the follower’s snapshot',
     needsSnapshot: 'the leader has sent SNAP or TRUNC',
     hasCommitted: 'the follower has committed writes to log',

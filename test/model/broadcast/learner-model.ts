@@ -11,6 +11,7 @@ import {
   followerOf,
   isForOtherRole,
   isObserver,
+  isSafe,
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { counterOf } from '../../../spec/broadcast/zxid.js'
@@ -137,7 +138,8 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     const packet = this.unread[0]!
     this.unread = this.unread.slice(1)
     this.silence = 0
-    // BROADCAST-67
+    // BROADCAST-67: the server refuses all that it may. The machine itself refuses negative zxids.
+    if (!isSafe(this.context, packet) && !('zxid' in packet && packet.zxid < 0)) return this.leave()
     if (isForOtherRole(this.context, packet, this.value === 'broadcast') || !this.step(packet))
       return this.leave()
     if (packet.type === 'SNAP') this.isReceiving = true

@@ -103,9 +103,9 @@ export const peerMutants: readonly PeerMutant[] = [
   },
   {
     id: 'second-change-while-pending',
-    file: 'src/server/replication/reconfiguration.ts',
-    find: 'if (isPending)',
-    replace: 'if (false)',
+    file: 'src/server/ensemble/leader-configuration.ts',
+    find: 'this.configuration.seen !== this.configuration.active',
+    replace: 'false',
     rules: ['RECONFIGURATION-11'],
     only: 'refuses a change',
   },
