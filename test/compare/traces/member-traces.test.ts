@@ -131,7 +131,7 @@ test('BROADCAST-43: a leader that skips a proposal is rejected', async (t) => {
   t.regex(rule ?? '', /^BROADCAST-(43|52): .*PROPOSAL.*is not allowed in state broadcast/)
 })
 
-test('BROADCAST-67: a learner refuses a proposal of a later epoch, and no valid one', async (t) => {
+test('BROADCAST-67: a learner may refuse a proposal of a later epoch, and no valid one', async (t) => {
   const propose = (zxid: bigint, after: string) =>
     ruleOf((trace) => {
       follow(trace)
@@ -139,7 +139,7 @@ test('BROADCAST-67: a learner refuses a proposal of a later epoch, and no valid 
     })
   const later = first + (1n << 32n)
   t.is(await propose(later, 'left'), undefined)
-  t.regex((await propose(later, 'broadcast')) ?? '', /is not allowed/)
+  t.is(await propose(later, 'broadcast'), undefined, 'the refusal is no MUST')
   t.regex((await propose(first, 'left')) ?? '', /PROPOSAL leads to state left/)
 })
 
