@@ -22,7 +22,10 @@ import { runConform } from './run-conform.js'
 
 const serve = `"${process.execPath}" "${cliPath}" serve {config} --log-level warn`
 
-/** A server in this process, because one in its own process would take seconds to restart. */
+/**
+ * A server in this process, because one in its own process would take seconds to restart. Its tests are serial: other runs of
+ * the suite can block the process for longer than a session's timeout.
+ */
 class OwnServer implements ServerControl {
   private folder = newFolder()
   private server: RunningServer | undefined
@@ -60,7 +63,7 @@ test.serial('a launched server that ignores the reaping interval skips the cases
   t.regex(text, /the server ignores znode\.container\.checkIntervalMs=200/)
 })
 
-test('zoospec passes the crash cases', async (t) => {
+test.serial('zoospec passes the crash cases', async (t) => {
   const control = new OwnServer()
   await control.start()
   t.teardown(() => control.remove())
@@ -103,13 +106,13 @@ async function withSlowStarts(t: ExecutionContext, slow: number) {
   return { ...results[0]!, starts }
 }
 
-test('a case is repeated if a session expired before its client could reconnect', async (t) => {
+test.serial('a case is repeated if a session expired before its client could reconnect', async (t) => {
   const { outcome, deviation, starts } = await withSlowStarts(t, 1)
   t.is(outcome, 'kept', deviation?.why)
   t.true(starts >= 2)
 })
 
-test('a case is skipped if the server always starts too slowly', async (t) => {
+test.serial('a case is skipped if the server always starts too slowly', async (t) => {
   const { outcome, why } = await withSlowStarts(t, Infinity)
   t.is(outcome, 'skipped')
   t.is(why, 'the server starts too slowly: sessions expire before their clients can return')
@@ -145,14 +148,14 @@ async function withManyReturning(t: ExecutionContext, resume: (response: Buffer)
   return results[0]!
 }
 
-test('a session may expire while the suite reconnects other clients', async (t) => {
+test.serial('a session may expire while the suite reconnects other clients', async (t) => {
   let resumed = 0
   const { outcome, deviation } = await withManyReturning(t, () => resumed++ === 0 && sleep(6000))
   t.is(outcome, 'kept', deviation?.why)
   t.true(resumed > 21, 'the case is repeated')
 })
 
-test('a session that is refused within its timeout is a violation', async (t) => {
+test.serial('a session that is refused within its timeout is a violation', async (t) => {
   const result = await withManyReturning(t, (response) => response.fill(0, 8, 20))
   t.like(result, { outcome: 'broken', deviation: { rule: 'SERVICE-51' } })
 })
