@@ -1,8 +1,10 @@
 /** Servers that serve again once an operator has copied configuration files to them. */
 // runner: computes, large
+import { readFileSync } from 'node:fs'
 import test from 'ava'
 import type { TimedFault } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
+import { readSchedule } from '../../src/simulate/ensemble/schedule-file.js'
 
 const run = (faults: readonly TimedFault[]) =>
   runSchedule({ seed: 1, servers: 3, observers: 0, clients: 1, duration: 12_000, faults })
@@ -52,5 +54,13 @@ test.serial(
       faults,
     })
     t.is(violation, undefined)
+  },
+)
+
+test.serial(
+  'RECONFIGURATION-86: the operator copies no list that a crash has kept from the disk',
+  async (t) => {
+    const schedule = readSchedule(readFileSync('test/simulate/unstored-activation.json', 'utf8'))
+    t.is((await runSchedule(schedule, { followsProof: true })).violation, undefined)
   },
 )

@@ -1,10 +1,13 @@
 /** A simulated operator copies the active configuration to a server whose voters have all moved away (RECONFIGURATION-86). */
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import { DurableData } from './oracle/durable-data.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
 
 /** Milliseconds between two looks at the servers. */
 const interval = 20_000
+
+const durable = new DurableData()
 
 type EnsembleParts = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue'>
 
@@ -32,7 +35,8 @@ function copyFiles({ members, network }: EnsembleParts): void {
 
 /** Among configurations with the same version, prefers the one without lines that an operator has added. */
 function newestActive(members: readonly SimulatedMember[]): EnsembleConfig {
-  const lists = members.map(({ kept }) => kept.active)
+  // A process that crashed while it stored a list has that list only in its memory.
+  const lists = members.map(({ disk, zooCfg }) => durable.lists(disk).active ?? zooCfg.active)
   const isBetter = (one: EnsembleConfig, other: EnsembleConfig) =>
     versionOf(one) === versionOf(other)
       ? one.members.size < other.members.size
