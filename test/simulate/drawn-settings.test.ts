@@ -1,8 +1,10 @@
 /** Runs that need other settings than the usual ones to show a mistake. `tools/mutants/list/settings.ts` has the mistakes. */
 // runner: computes, large
+import { readFileSync } from 'node:fs'
 import test from 'ava'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
+import { readSchedule } from '../../src/simulate/ensemble/schedule-file.js'
 import type { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
 
 const size = { seed: 1, servers: 3, observers: 0, clients: 3, duration: 4000, settings: {}, faults: [] }
@@ -33,6 +35,11 @@ const schedules: Record<string, Schedule> = {
     settings: { request_throttle_max_requests: 1, throttled_op_wait_time: 1 },
   },
 }
+
+test('RECONFIGURATION-47: the limit on snapshots refuses no observer whose promotion is pending', async (t) => {
+  const schedule = readSchedule(readFileSync('test/simulate/limited-snapshots.json', 'utf8'))
+  t.is((await runSchedule(schedule)).violation, undefined)
+})
 
 for (const [title, schedule] of Object.entries(schedules))
   test(title, async (t) => t.is((await runSchedule(schedule)).violation, undefined))

@@ -204,7 +204,12 @@ export class LeaderRole implements LearnersLeader {
       { lastProcessed: this.commits.lastProcessed, committedLog, forceSnapSync, host: this.queries },
       learner.lastZxid,
     )
-    if (choice.type === 'SNAP' && !learner.isFollower && this.sendsManySnapshots)
+    if (
+      choice.type === 'SNAP' &&
+      !learner.isFollower &&
+      learner.voter === undefined &&
+      this.sendsManySnapshots
+    )
       return this.drop(learner, 'too many learners are being sent snapshots (leader.maxConcurrentSnapSyncs)')
     if (choice.type !== 'SNAP' && this.wouldSkipMembers(learner))
       return this.drop(learner, outdatedText(learner, this.options))
@@ -425,7 +430,7 @@ export class LeaderRole implements LearnersLeader {
     return !this.isEstablished || this.pendingReconfiguration !== undefined
   }
 
-  /** Whether the limit of concurrent snapshots is reached. It refuses only observers, which no commit needs. */
+  /** Whether the limit of concurrent snapshots is reached. It refuses only observers that no quorum needs (RECONFIGURATION-47). */
   private get sendsManySnapshots(): boolean {
     const sent = this.learners
       .all()
