@@ -31,8 +31,10 @@ const schedules: Record<string, Schedule> = {
   },
   'WIRE-80, SERVICE-24: requests are throttled': {
     ...size,
-    clients: 8,
-    settings: { request_throttle_max_requests: 1, throttled_op_wait_time: 1 },
+    clients: 12,
+    duration: 10_000,
+    settings: { request_throttle_max_requests: 2, throttled_op_wait_time: 1 },
+    faults: [1, 2, 3].map((sid) => ({ at: 1000, fault: { type: 'slowDisk', sid, factor: 15, for: 8000 } })),
   },
 }
 
