@@ -108,6 +108,8 @@ export class LeaderValidator {
     if (input.type === 'ACKEPOCH') this.useLog(committedLog)
     if (after !== 'left') this.countUnexplained(closed)
     this.checkClosed(closed)
+    // BROADCAST-34c: only observers that don't count have a negative key.
+    if (isClosed && due.get(-learner)?.[0]?.type === 'SNAP') due.delete(-learner)
     if (isClosed) this.lose(learner)
     if (after !== spec.value) this.reject(`${input.type} leads to state ${String(after)}`, [spec.value])
     this.compare(input, sent, due)

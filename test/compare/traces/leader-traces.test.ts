@@ -89,6 +89,22 @@ test('BROADCAST-31: a learner that gets transactions it already has is rejected'
   t.regex(rule ?? '', /^BROADCAST-31: .*ACKEPOCH sent SNAP .* to server 1; due: DIFF 0x100000001/)
 })
 
+test('BROADCAST-34: a leader may close the connection in place of SNAP, but only an observer’s', async (t) => {
+  const withoutSnapshot = (type: 'OBSERVERINFO' | 'FOLLOWERINFO', closes: boolean) =>
+    ruleOf((leader, trace) => {
+      leader.establish()
+      leader.heard(4, { type, sid: 4n, acceptedEpoch: 0 }, [
+        4,
+        { type: 'LEADERINFO', epoch: 2, protocolVersion: 1 },
+      ])
+      if (closes) trace.leaderClosed(4)
+      leader.heard(4, { type: 'ACKEPOCH', currentEpoch: 0, lastZxid: 0n })
+    })
+  t.is(await withoutSnapshot('OBSERVERINFO', true), undefined)
+  t.regex((await withoutSnapshot('OBSERVERINFO', false)) ?? '', /did not send SNAP/)
+  t.regex((await withoutSnapshot('FOLLOWERINFO', true)) ?? '', /did not send SNAP/)
+})
+
 test('BROADCAST-34: a leader may send its log on disk before the committed log, but without gaps', async (t) => {
   const before = (sent: readonly bigint[]) =>
     ruleOf((leader, trace) => {
