@@ -29,6 +29,14 @@ const schedules: Record<string, Schedule> = {
     settings: { snapCount: 10, 'snapshot.compression.method': 'snappy' },
     faults: [{ at: 0, fault: { type: 'slowHousekeeping', sids: [1, 2, 3], delay: 100, for: 4000 } }],
   },
+  'SERVICE-56: the leader refuses clients that move': {
+    ...size,
+    seed: 2,
+    servers: 2,
+    clients: 25,
+    duration: 1000,
+    settings: { leaderServes: 'no' },
+  },
   'WIRE-80, SERVICE-24: requests are throttled': {
     ...size,
     clients: 12,
@@ -40,6 +48,11 @@ const schedules: Record<string, Schedule> = {
 
 test('RECONFIGURATION-47: the limit on snapshots refuses no observer whose promotion is pending', async (t) => {
   const schedule = readSchedule(readFileSync('test/simulate/limited-snapshots.json', 'utf8'))
+  t.is((await runSchedule(schedule)).violation, undefined)
+})
+
+test('SERVICE-56: recovery waits for a paused client that has lost its connection', async (t) => {
+  const schedule = readSchedule(readFileSync('test/simulate/late-reconnection.json', 'utf8'))
   t.is((await runSchedule(schedule)).violation, undefined)
 })
 

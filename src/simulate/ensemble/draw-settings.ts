@@ -150,4 +150,7 @@ function drawGroups(random: Random, servers: number): Keys {
   ])
 }
 
+export const refusesHandshakes = ({ settings = {} }: Schedule): boolean =>
+  'leaderServes' in settings || 'connection_throttle_tokens' in settings
+
 export const isOfGroups = (key: string): boolean => /^(group|weight)\.\d+$/.test(key)

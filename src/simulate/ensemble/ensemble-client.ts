@@ -13,6 +13,8 @@ export interface EnsembleClient {
   readonly name: string
   /** It has a session on a connection. */
   readonly isReady: boolean
+  /** It has had no reply since the faults ended, so they can still expire its session. */
+  readonly isRecovering?: boolean
   /** 0 without a session. */
   readonly sessionId: SessionId
   start(): void
@@ -44,6 +46,8 @@ export interface EnsembleClientOptions extends ClientMachine {
   readonly timeOut: number
   /** Milliseconds between two rounds of the usual requests, at least. Long runs are cheaper with it. */
   readonly minPause?: number
+  /** Whether settings let a healthy server refuse a handshake. */
+  readonly mayBeRefused?: boolean
   /** Its requests, instead of the usual ones. */
   readonly requests?: Requests
   historyOf(session: SessionId, connection: number): ClientHistory

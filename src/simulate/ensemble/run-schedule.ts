@@ -71,6 +71,8 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   const recovery = await recover(ensemble)
   await endOverload(ensemble)
   await ensemble.runUntil(queue.now + aftermath)
+  // A client that was paused may not have noticed in time that its connection is lost.
+  if (ensemble.clients.some(({ isRecovering }) => isRecovering)) await untilServed(ensemble)
   // SESSION-92: a local session ends for a client that moves.
   const countExpired = () => ensemble.shared.expired - ensemble.shared.lostLocal
   const expired = countExpired()

@@ -33,6 +33,7 @@ export class SimulatedClient implements EnsembleClient {
   /** The epoch of that connection's server when it began. */
   private serverEpoch = 0
   isReady = false
+  isRecovering = false
   private nextXid = 1
   private inFlight = new Map<number, Request>()
   private watchesToSet: SetWatches | undefined
@@ -66,6 +67,7 @@ export class SimulatedClient implements EnsembleClient {
 
   endFaults(): void {
     this.haveFaultsEnded = true
+    this.isRecovering = true
     this.silentUntil = 0
   }
 
@@ -131,7 +133,9 @@ export class SimulatedClient implements EnsembleClient {
 
   /** Rarely changes its server with writes in flight, or is silent for too long. */
   private misbehave(connection: Client): void {
-    const { random } = this.options
+    const { random, mayBeRefused } = this.options
+    // Refusals can outlast a session, so a move is then a fault.
+    if (mayBeRefused && this.haveFaultsEnded) return
     const draw = random.below(200)
     if (draw < 8) {
       for (let left = random.below(4); left > 0; left--) this.ask(connection, this.workload.write())
@@ -239,6 +243,7 @@ export class SimulatedClient implements EnsembleClient {
         return this.history!.notified(event.notification)
       case 'reply': {
         const { reply, op } = event
+        this.isRecovering = false
         if (op === 'setWatches2' && reply.err === ErrorCode.ThrottledOp) return this.leave(client) // CLIENT-41
         if (op === 'setWatches2') return this.history!.watchesSet(this.watchesToSet!, reply.zxid)
         const request = this.inFlight.get(reply.xid)

@@ -14,6 +14,7 @@ import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
+import { refusesHandshakes } from './draw-settings.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import { isAboutMembers, type Keys, type Schedule } from './fault.js'
@@ -296,6 +297,7 @@ export class SimulatedEnsemble {
       hosts: this.hosts,
       timeOut: random.pick(timeOuts),
       ...(this.liveness && { minPause: livenessTick }),
+      mayBeRefused: refusesHandshakes(this.schedule),
       epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
       greeted: (host, greeting) => this.handshakes.sent(this.sidOf(host), greeting),
       sessionOpened: (asked, response) => {
