@@ -65,6 +65,8 @@ export class Client {
   response: ConnectResponse | undefined
   /** Called with each frame of the server, without its length, and with the event that it was read as. */
   onFrame: ((frame: Buffer, event: ClientEvent) => void) | undefined
+  /** Removes a known mistake of the server from a reply, before it is recorded. */
+  correct: ((op: Request['op'], reply: Reply) => Reply) | undefined
   private readonly link: Link
   private readonly splitter = new FrameSplitter(maxReplyLength)
   private readonly reader = new JuteReader(Buffer.alloc(0))
@@ -240,7 +242,8 @@ export class Client {
     }
     const { op } = asked
     const read = () => readable(`the reply to ${op}`, reader, (record) => readResult(op, record))
-    const reply = header.err === 0 ? { ...header, result: read() } : header
+    const received = header.err === 0 ? { ...header, result: read() } : header
+    const reply = this.correct?.(op, received) ?? received
     this.pending.splice(place, 1) // one that can't be read ends the connection, and is rejected with the others
     this.note({ type: 'reply', op, reply })
     asked.resolve(reply)

@@ -46,6 +46,8 @@ export class CaseClient {
   isSilent = false
   /** The request that keeps its session alive, instead of a ping. */
   renewal: Request | undefined
+  /** The request whose reply has not come in time. */
+  unanswered: Asked | undefined
   /** The first frame with bytes that the rules don't allow, although it can be read. */
   wrongBytes: DeviationError | undefined
 
@@ -112,6 +114,7 @@ export class CaseClient {
   /** A request's reply. Throws {@link DeviationError} if the target doesn't answer at all. */
   answer({ request, reply }: SentRequest): Promise<Reply | undefined> {
     return inTime(reply, this.replyTimeout, () => {
+      this.unanswered = request
       const { rule, code, message, cause } = explainSilence(this.client, request, 0, this.replyTimeout)
       return new DeviationError(rule, code, message, [], cause)
     })
@@ -212,7 +215,10 @@ export class CaseClient {
   private async lastApplied(): Promise<Zxid | undefined> {
     this.noteLateness()
     this.lastRequest = performance.now()
-    return (await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping'))?.zxid
+    this.unanswered = this.probeRequest
+    const reply = await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping')
+    this.unanswered = undefined
+    return reply?.zxid
   }
 
   private answered<T>(answer: Promise<T>, rule: string, what: string, op: string): Promise<T> {

@@ -21,7 +21,7 @@ import { historyRoot } from './storage/history.js'
 import { isOfLaterCheck } from './oracle/order-of-checks.js'
 import { configuredFor } from './target/case-settings.js'
 import { runFiles } from './storage/run-files.js'
-import { type Address, openTo, type Target } from './target/target.js'
+import { type Address, correctZxid, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './oracle/session-ids.js'
 import { type InitialState, ParallelSpec } from './oracle/parallel-spec.js'
 import type { TargetServers } from './target/target-servers.js'
@@ -197,9 +197,13 @@ export class CaseRound {
     const { target, parts, options, batch } = this.setup
     const { suiteRoot, servers, probe, sessionIds } = parts
     const { replyTimeout = defaultReplyTimeout } = options
-    const { addresses } = target
+    const { addresses, zxidOffsets = [] } = target
     return {
-      open: (server) => openTo(this.addressOf(server), this.admits),
+      open: async (server) => {
+        const client = await openTo(this.addressOf(server), this.admits)
+        client.correct = (op, reply) => correctZxid(zxidOffsets, op, reply)
+        return client
+      },
       serverWith: async (role) => {
         const found = await servers.findByRole(role)
         return servers.all.find((server) => this.numberOf(server) === found)

@@ -107,6 +107,9 @@ export interface CaseBase {
   readonly combination?: Combination
 }
 
+/** False for a user's own case. */
+export const isBuiltIn = ({ file }: Case): boolean => /^(spec|src.conform|docs.findings)[/\\]/.test(file)
+
 /** How many servers of an ensemble a case is about; 1 for most. */
 export function serversOf(of: Case): number {
   if (of.kind === 'crashes' && of.crashes.leavesOne === true) return minWithQuorum

@@ -3,19 +3,21 @@ import { requestNames } from '../../core/wire/index.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { NoAnswer } from './ask-within.js'
 import type { Case } from './case.js'
-import { type Deviation, notReached } from './oracle/deviation.js'
+import { type Deviation, DeviationError, deviationOf, notReached } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'
-import { type Result, skipped } from './result.js'
-import { headingOf } from './scripted-cases.js'
+import { findingsOf, type Result, skipped } from './result.js'
 import type { Failure } from './target/target-servers.js'
-import { faultFile } from './target/try-operations.js'
+import { failedProbe } from './target/failed-probe.js'
 
 /** WIRE-44: the server is lost, and no single case is known to be the reason. */
 export function lostServer({ code, text }: Failure): Result {
   const [rule, cause] = ['WIRE-44', `the server ${text}`]
-  const name = `${rule}: the server keeps serving`
-  const of = headingOf({ name, rules: [rule], file: faultFile })
-  return broken(of, { rule, code: `${code} unknown`, why: cause, cause, allowed: [] })
+  return failedProbe(
+    'the server keeps serving',
+    'try-operations',
+    { rule, code: `${code} unknown`, why: cause, cause, allowed: [] },
+    [],
+  )
 }
 
 /** The result of a case that ran during an outage, but may not have caused it. */
@@ -30,7 +32,9 @@ export const outagesAmong = (results: readonly Result[]): readonly Result[] => [
 ]
 
 /** WIRE-44: the result of a case that ran alone, and so caused the outage. @param isLost the server is down for good */
-export function causedOutage(each: Case, failure: Failure, outcome: Result, isLost: boolean): Result {
+export function causedOutage(each: Case, failure: Failure, result: Result, isLost: boolean): Result {
+  // The transcript of a wrong detail ends at that detail.
+  const outcome = findingsOf(result).at(-1)!
   const op = isLost ? undefined : lastAsked(each, outcome.transcript)
   const at = op === undefined ? '' : ` at ${op}`
   const found = {
@@ -56,6 +60,7 @@ function lastAsked(of: Case, transcript: readonly string[]): string | undefined 
 
 /** The result of a case whose target didn't answer the suite's own requests. Other errors are thrown again. */
 export function cannotStart(each: Case, error: unknown): Result {
+  if (error instanceof DeviationError) return broken(each, deviationOf(error, undefined))
   if (!(error instanceof NoAnswer || error instanceof UnusableTarget)) throw error
   const rule = error instanceof NoAnswer ? error.rule : each.rules[0]!
   const why = `the case can't start: ${error.message}`

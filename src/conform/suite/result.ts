@@ -26,6 +26,8 @@ export interface Result {
   readonly decided: readonly string[]
   /** What the suite has tolerated in this case without knowing its cause. The verdict doesn't cover it. */
   readonly unchecked?: readonly string[]
+  /** The features that the server lacks, and without which the case has run. */
+  readonly omitted?: readonly string[]
   /** What a generated schedule made the server do, and after which faults. */
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */
@@ -50,6 +52,7 @@ export const findingsOf = (result: Result): readonly Result[] => [
   ...(result.further ?? []).map((each) => ({
     ...each,
     case: result.case,
+    ...(result.omitted && { omitted: result.omitted }),
     ...(result.suite && { suite: result.suite }),
   })),
 ]

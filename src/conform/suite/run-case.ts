@@ -15,6 +15,8 @@ import {
   type Step,
   type ServerCommand,
 } from './case.js'
+import { NoAnswer } from './ask-within.js'
+import { cannotStart } from './outage-results.js'
 import type { CaseClient } from './case-client.js'
 import { type CaseClients, lacksRole, newSession } from './case-clients.js'
 import { placed, placedRequest } from './case-paths.js'
@@ -128,6 +130,11 @@ export class CaseRun {
     } catch (error) {
       if (error instanceof SkippedCase)
         return { deviation: undefined, skipped: error.message, transcript: [] }
+      if (error instanceof NoAnswer)
+        return {
+          deviation: { ...cannotStart(this.of, error).deviation!, why: error.message, line },
+          transcript: this.transcript,
+        }
       if (!(error instanceof DeviationError)) throw error
       this.comparison.transcribe(this.clients.all)
       const isCutShort = this.clients.all.some((each) => this.mayHaveLostReplies(each))

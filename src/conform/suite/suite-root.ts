@@ -27,7 +27,7 @@ import { askWithin, missingOperation, noAnswerOf } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './oracle/parallel-spec.js'
 import type { ReadZnode, Subtree } from './oracle/read-subtree.js'
-import type { Feature, Target } from './target/target.js'
+import { correctZxid, type Feature, type Target, type ZxidOffset } from './target/target.js'
 import { isBelow } from './write-guard.js'
 
 /** The name of the suite's znode, and its data. */
@@ -49,6 +49,7 @@ export class SuiteRoot {
   private readonly made = new Set<string>()
   /** Whether the target has an operation, as far as it is known. */
   offers: (feature: Feature) => boolean = () => true
+  zxidOffsets: readonly ZxidOffset[] = []
   /** The final clean-up has begun, so nothing may be created. */
   isClosed = false
 
@@ -147,7 +148,8 @@ export class SuiteRoot {
   /** @returns whether a client's server applies a write within `limit` milliseconds */
   private async waitUntilApplied(client: Client, zxid: Zxid, limit: number): Promise<boolean> {
     const until = performance.now() + limit
-    while ((await askWithin(client, { op: 'ping' }, this.replyTimeout)).zxid < zxid) {
+    const ping = () => askWithin(client, { op: 'ping' }, this.replyTimeout)
+    while (correctZxid(this.zxidOffsets, 'ping', await ping()).zxid < zxid) {
       if (performance.now() > until) return false
       await sleep(2)
     }

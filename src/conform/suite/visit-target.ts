@@ -14,6 +14,8 @@ import { findNeededFeatures } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
 import { Heartbeat, probeRequest } from './target/heartbeat.js'
 import { countAcceptedConnections, availableConnections, probe } from './target/probe.js'
+import { detectSessionBounds, type SessionBounds } from './target/session-bounds.js'
+import { runReduced } from './target/omit-features.js'
 import { Outages } from './target/outages.js'
 import type { Result } from './result.js'
 import { SessionIds } from './oracle/session-ids.js'
@@ -91,7 +93,10 @@ class SuiteOnTarget {
   private isStopped = false
   private tried: OperationTrials | undefined
   private target: Target | undefined
-  private readonly outagesOfProbes: Result[] = []
+  private timeouts: SessionBounds | undefined
+  /** By their names, since each stage may find them. */
+  private readonly failedProbes = new Map<string, Result>()
+  private readonly report = (fault: Result): void => void this.failedProbes.set(fault.case.name, fault)
   private hasRoot = false
 
   constructor(
@@ -135,7 +140,9 @@ class SuiteOnTarget {
     const max = options.configured?.maxClientCnxns
     const connections =
       max === undefined
-        ? await this.unlessStopped(countAcceptedConnections(address, wanted, probeTimeout, sessionIds))
+        ? await this.unlessStopped(
+            countAcceptedConnections(address, wanted, probeTimeout, sessionIds, this.report),
+          )
         : availableConnections(max)
     const trial = { address, replyTimeout: probeTimeout, root, creation, without, needed }
     const parts = { suiteRoot, servers, outages, sessionIds, commits, connections, trial }
@@ -161,25 +168,32 @@ class SuiteOnTarget {
     }
     // Each probe needs znodes that don't exist yet.
     const root = isFirstStage ? await suiteRoot.createChild('first') : suiteRoot.root
-    const known = { addresses, root, tried, connections, replyTimeout: probeTimeout, isFirstStage }
-    const target =
+    this.timeouts ??= await this.unlessStopped(
+      detectSessionBounds(trial.address, options.configured ?? {}, probeTimeout),
+    )
+    const { bounds, fault: ofBounds } = this.timeouts
+    const known = { addresses, root, tried, bounds, connections, replyTimeout: probeTimeout, isFirstStage }
+    const { target, faults: ofProbes } =
       outages.lost !== undefined && this.target !== undefined
-        ? { ...this.target, missing: tried.missing, faulty: causesByFeature(tried) }
+        ? { target: { ...this.target, missing: tried.missing, faulty: causesByFeature(tried) }, faults: [] }
         : await this.unlessStopped(probe(known, options))
+    for (const each of [ofBounds, ...ofProbes]) if (each !== undefined) this.report(each)
     this.target = target
+    suiteRoot.zxidOffsets = target.zxidOffsets ?? []
     if (clients.some(({ isClosed }) => isClosed)) await this.unlessStopped(outages.check())
     const { lost } = outages
     const isNeeded = (feature: Feature) => feature === 'create' || (trial.needed?.has(feature) ?? true)
     const faults = [...tried.faults].flatMap(([feature, fault]) => (isNeeded(feature) || lost ? [fault] : []))
     if (lost !== undefined && !wasLost && !faults.some(({ deviation }) => deviation!.rule === 'WIRE-44'))
-      this.outagesOfProbes.push(lostServer(lost))
+      this.report(lostServer(lost))
     const cases = new CasesOnTarget(target, { ...parts, probe: heartbeat.probe }, options)
     this.cases = cases
     return {
       target,
-      faults: [...faults, ...this.outagesOfProbes],
-      run: (each, isAlone) => cases.run(each, isAlone),
-      runBatch: (batch) => cases.runBatch(batch),
+      faults: [...faults, ...this.failedProbes.values()],
+      run: async (each, isAlone) =>
+        (await runReduced([each], target, async ([own]) => [await cases.run(own!, isAlone)]))[0]!,
+      runBatch: (batch) => runReduced(batch, target, (own) => cases.runBatch(own)),
     }
   }
 

@@ -3,6 +3,7 @@ import { ErrorCode, Xid } from '../../../../spec/vocabulary/index.js'
 import type { Asked, ServiceOutput } from '../../../../spec/service/service-events.js'
 import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
+import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { CaseClient } from '../case-client.js'
 import { Cversions } from './cversions.js'
 import type { DeviationError } from './deviation.js'
@@ -55,10 +56,14 @@ export class OutputComparison {
     this.spec.expected.forget(each.id)
   }
 
-  /** Outputs are no longer compared, but still belong in the transcript. */
+  /** Outputs are no longer compared, but still belong in the transcript. It ends with the unanswered request, if there is one. */
   transcribe(clients: readonly CaseClient[]): void {
     for (const each of clients)
       for (const output of each.isIgnored ? [] : each.newOutputs()) this.write(each, output)
+    const { name, unanswered } = clients.find((each) => each.unanswered !== undefined) ?? {}
+    if (unanswered === undefined || unanswered.op === 'malformed') return
+    const isLast = `${this.transcript.at(-1)} `.startsWith(`> ${name}: ${unanswered.op} `)
+    if (!isLast) this.transcript.push('< no reply to:', `> ${name}: ${formatRequest(unanswered)}`)
   }
 
   private write({ name }: CaseClient, output: ServiceOutput): void {

@@ -39,6 +39,8 @@ export interface EarlierResult {
   readonly failure: Failure | undefined
   /** The case's failures after the first. Undefined in reports of releases that ended each case at its first failure. */
   readonly further?: readonly Failure[] | undefined
+  /** The features without which it ran. */
+  readonly omitted?: readonly string[]
   /** Reports of earlier releases have only the choices of the whole run. */
   readonly choices: readonly Choice[]
   /** Its report has neither behaviours nor codes, so it is older than the skips of `later-skips.ts`. */
@@ -182,7 +184,14 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   // A seeded random case is never excused, because it is meant to find new failures.
   if (earlier.length === 0 && edition < findFirstEdition(of) && !isSeeded(result))
     return added('the baseline lacks this case')
+  if (executed.length === 0 && earlier.length > 0 && result.omitted !== undefined && edition < 7)
+    return added('the baseline skipped this case for a feature that it does not test')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
+  const lost = result.omitted?.find((feature) =>
+    executed.every(({ name, omitted }) => name === of.name && omitted?.includes(feature) !== true),
+  )
+  if (lost !== undefined && outcome === 'kept')
+    return worse(`played in the baseline, and now only without ${lost}`)
   const failure = failureOf(result)
   if (failure === undefined)
     return executed.every((each) => each.outcome === 'broken') && !hasRace(of)

@@ -92,7 +92,8 @@ function parseResult(entry: Fields, at: number): EarlierResult {
     'further' in entry
       ? listOf(entry['further']).flatMap((each) => parseFailure(fieldsOf(each)) ?? [])
       : undefined
-  return { suite, name, outcome, failure, further, choices: parseChoices(entry['choices']) }
+  const omitted = listOf(entry['omitted']).map(String)
+  return { suite, name, outcome, failure, further, omitted, choices: parseChoices(entry['choices']) }
 }
 
 function parseFailure({ rule, code, why, allowed, cause, step }: Fields): Failure | undefined {

@@ -2,11 +2,11 @@
  * Numbers the editions of the suites' set of cases. A baseline may lack a case because its release did, or because its user had not
  * selected or written it. `baseline.ts` excuses only the first kind.
  */
-import type { Case } from '../case.js'
+import { type Case, isBuiltIn } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
-export const currentEdition = 6
+export const currentEdition = 7
 
 /** The titles of the cases that each edition has added. */
 const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
@@ -92,9 +92,10 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
 ])
 
 /** The first edition that has a case. A user's own case could run in every edition. */
-export function findFirstEdition({ name, file, combination }: Case): number {
+export function findFirstEdition(each: Case): number {
+  const { name, combination } = each
   if (combination !== undefined) return / (size|settings|closing)=/.test(name) ? 4 : 3
-  if (!/^(spec|src.conform|docs.findings)[/\\]/.test(file)) return 1
+  if (!isBuiltIn(each)) return 1
   const titles = titlesOf(name)
   return [...addedTitles].find(([, added]) => titles.some((title) => added.includes(title)))?.[0] ?? 1
 }

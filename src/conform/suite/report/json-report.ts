@@ -76,6 +76,7 @@ export function jsonReport(run: Report): string {
         outcome,
         seconds: round(result.seconds),
         why,
+        omitted: result.omitted,
         differsFromSpec: result.differsFromSpec,
         baseline,
         ...(choices.length === 0 ? {} : { choices: choicesOf([result]) }),

@@ -26,8 +26,8 @@ export function findNotTested(results: readonly Result[]): UntestedParts {
   const unreached = new Set(causesOf(results).flatMap((cause) => cause.unreached))
   const executed = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
   const tested = new Set(
-    executed.flatMap(({ case: of, deviation, decided }) => [
-      ...of.rules,
+    executed.flatMap(({ case: of, deviation, decided, omitted }) => [
+      ...(omitted === undefined ? of.rules : []),
       ...(deviation ? [deviation.rule] : []),
       ...(deviation === undefined || deviation.isDetail === true ? decided : []),
     ]),
@@ -55,7 +55,11 @@ export function findNotTested(results: readonly Result[]): UntestedParts {
 
 /** The features that some case needs, but no executed case has used. */
 function unusedFeatures(results: readonly Result[], executed: readonly Result[]): readonly Feature[] {
-  const neededBy = (some: readonly Result[]) => new Set(some.flatMap((each) => [...featuresOf(each.case)]))
-  const [needed, used] = [neededBy(results), neededBy(executed)]
+  const needed = new Set(results.flatMap((each) => [...featuresOf(each.case)]))
+  const used = new Set(
+    executed.flatMap(({ case: of, omitted = [] }) =>
+      [...featuresOf(of)].filter((each) => !omitted.includes(each)),
+    ),
+  )
   return (Object.keys(features) as Feature[]).filter((each) => needed.has(each) && !used.has(each))
 }

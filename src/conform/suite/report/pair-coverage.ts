@@ -1,7 +1,13 @@
 /** Measures pairwise coverage for the conformance report: counts the pairs of parameter values that a run has tested, and lists the others. */
 import { pairCases } from '../combinations/combination-cases.js'
 import { subsets } from '../combinations/covering-array.js'
-import { type Combination, dimensionNames, formatValue, maskOf } from '../combinations/dimensions.js'
+import {
+  type Combination,
+  type Dimension,
+  dimensionNames,
+  formatValue,
+  maskOf,
+} from '../combinations/dimensions.js'
 import { ranToEnd, type Result } from '../result.js'
 
 export interface PairCoverage {
@@ -17,11 +23,21 @@ export interface PairCoverage {
 const dimensionPairs = subsets(dimensionNames, 2)
 const separator = ' × '
 
-export function pairsOf(combination: Combination): readonly string[] {
+/** The dimensions whose values a case doesn't test if it runs without a feature. */
+const weakened: Readonly<Record<string, readonly Dimension[]>> = {
+  create2: ['operation'],
+  persistentWatches: ['watches', 'watchHistory', 'watcher'],
+  removeWatches: ['watchHistory'],
+}
+
+export function pairsOf(combination: Combination, omitted: readonly string[] = []): readonly string[] {
+  const untested = omitted.flatMap((feature) => weakened[feature] ?? [])
+  if (untested.includes('watches') && combination.number === 'many watches') untested.push('number')
   // On a connection that its session has left, the other values have no effect. Only pairs with `route` count then.
   const mask = maskOf(combination.route)
   return dimensionPairs
     .filter((pair) => mask === undefined || pair.includes(mask))
+    .filter((pair) => !pair.some((name) => untested.includes(name)))
     .map((pair) => pair.map((name) => formatValue(name, combination[name])).join(separator))
 }
 
@@ -32,7 +48,9 @@ export function countPairs(results: readonly Result[]): readonly PairCoverage[] 
     if (own.length === 0) return []
     const possible = pairCases({ isEnsemble: suite === 'ensemble', isConfigurable: true })
     const all = new Set(possible.flatMap(({ combination }) => pairsOf(combination!)))
-    const ran = new Set(own.flatMap((each) => (ranToEnd(each) ? pairsOf(each.case.combination!) : [])))
+    const ran = new Set(
+      own.flatMap((each) => (ranToEnd(each) ? pairsOf(each.case.combination!, each.omitted) : [])),
+    )
     const used = new Set([...ran].flatMap((pair) => pair.split(separator)))
     const unusedIn = (pair: string) => pair.split(separator).filter((value) => !used.has(value))
     const missing = [...all].filter((pair) => !ran.has(pair)).sort()

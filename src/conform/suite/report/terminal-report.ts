@@ -63,6 +63,11 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
     lines.push(cutTo(formatShare(each) + rest, 2 * width))
   }
   lines.push(...skippedLines(report))
+  const omissions = results.flatMap(({ omitted }) => (omitted ? [omitted] : []))
+  if (omissions.length > 0)
+    lines.push(
+      `${numbered(omissions.length, 'case')} ran without the requests of ${[...new Set(omissions.flat())].join(', ')}`,
+    )
   for (const { rule, text } of choicesOf(results)) lines.push(`${paint.rule(rule)} leaves a choice: ${text}`)
   const unused = unusedWaivers(results, waivers)
   if (unused.length > namesShown)

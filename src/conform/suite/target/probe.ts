@@ -9,11 +9,15 @@ import { UnusableTarget } from '../../io/unusable-target.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { allowsHarm, type VisitOptions } from '../visit-options.js'
 import type { SessionIds } from '../oracle/session-ids.js'
-import type { StatedSettings } from './configured.js'
+import { DeviationError, deviationOf } from '../oracle/deviation.js'
+import type { Result } from '../result.js'
+import { failedProbe } from './failed-probe.js'
+import type { SessionBounds } from './session-bounds.js'
+import { detectZxidOffsets, reportOffsets } from './zxid-offsets.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
 import { withLimit } from '../with-limit.js'
 import { type Address, type Feature, openTo, type Target } from './target.js'
-import { causesByFeature, type OperationTrials } from './try-operations.js'
+import { causesByFeature, listAnsweredReads, type OperationTrials } from './try-operations.js'
 import { executesClose } from './try-sessions.js'
 
 /** What is already known about a target. */
@@ -22,6 +26,7 @@ interface ProbeFindings {
   /** A znode of the suite's own. */
   readonly root: string
   readonly tried: OperationTrials
+  readonly bounds: SessionBounds['bounds']
   /** Only ordinary requests may be sent. */
   readonly isFirstStage: boolean
   /** The number of connections that it accepts. */
@@ -31,29 +36,23 @@ interface ProbeFindings {
 }
 
 export async function probe(
-  { addresses, root, tried, connections, replyTimeout, isFirstStage }: ProbeFindings,
+  { addresses, root, tried, bounds, connections, replyTimeout, isFirstStage }: ProbeFindings,
   options: VisitOptions,
-): Promise<Target> {
+): Promise<{ readonly target: Target; readonly faults: readonly Result[] }> {
   const { release, configured = {}, variantSpec } = options
   const isGuarded = !allowsHarm(options)
   const address = addresses[0]!
   const missing = new Set([...tried.missing, ...(isFirstStage ? rarerFeatures : [])])
   const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
-  const whoAmI = tried.replies.get('whoAmI')?.result
-  const clientAddress =
-    whoAmI?.op === 'whoAmI'
-      ? whoAmI.clientInfo.find(({ authScheme }) => authScheme === 'ip')?.user
-      : undefined
   if (isMissing('create', 'quotas') || (!isGuarded && (await hasNoQuotas(address, root, replyTimeout))))
     missing.add('quotas')
   const usual = behaviourOf('3.8')
-  const [behaviour, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
+  const [behaviour, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
       ? askOrDefault(usual, () =>
           detectBehaviour(address, root, isMissing, replyTimeout, variantSpec?.variant),
         )
       : behaviourOf(release),
-    sessionBounds(address, configured, replyTimeout),
     configured.enforceQuota ??
       (!isGuarded &&
         !isMissing('quotas') &&
@@ -68,7 +67,7 @@ export async function probe(
   const settings = {
     ...defaultSettings,
     extendedTypes: !missing.has('ttl'),
-    ...timeouts,
+    ...bounds,
     enforceQuota,
     superDigest: configured.superDigest ?? null,
     ...(configured.ensembleAuthName === undefined ? {} : { ensembleNames: [configured.ensembleAuthName] }),
@@ -82,6 +81,11 @@ export async function probe(
     tried.faults.get('closeSession')?.deviation?.rule === 'SERVICE-12' &&
     !isMissing('create', 'ephemerals') &&
     (await askOrDefault(false, () => executesClose(address, root, replyTimeout)))
+  const zxidOffsets = isMissing('create', 'exists')
+    ? []
+    : await askOrDefault([], () =>
+        detectZxidOffsets(addresses, root, listAnsweredReads(tried, root), replyTimeout),
+      )
   const known = {
     address,
     addresses,
@@ -90,7 +94,26 @@ export async function probe(
     connections,
     isGuarded,
   }
-  return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty, closesSilently }
+  const hasOffsets = zxidOffsets.length > 0
+  return {
+    target: {
+      ...known,
+      clientAddress: findClientAddress(tried),
+      missing,
+      faulty,
+      closesSilently,
+      ...(hasOffsets && { zxidOffsets }),
+    },
+    faults: hasOffsets ? [reportOffsets(zxidOffsets)] : [],
+  }
+}
+
+/** ACL-12: the cases of `whoAmI` report an answer that is no address. */
+function findClientAddress({ replies }: OperationTrials): string {
+  const { result } = replies.get('whoAmI') ?? {}
+  const own =
+    result?.op === 'whoAmI' ? result.clientInfo.find(({ authScheme }) => authScheme === 'ip') : undefined
+  return /^(\d+(\.\d+){3}|[\da-f]*:[\da-f:.]+(%.+)?)$/i.exec(own?.user ?? '')?.[0] ?? '127.0.0.1'
 }
 
 /** SERVICE-36: any other answer comes from an ensemble whose members can change. */
@@ -119,27 +142,6 @@ async function hasNoQuotas(address: Address, root: string, replyTimeout: number)
   })
 }
 
-type Bounds = Pick<Target['settings'], 'minSessionTimeout' | 'maxSessionTimeout'>
-
-/** SESSION-17: the timeouts for clients that request the shortest and the longest one. */
-async function sessionBounds(
-  address: Address,
-  { minSessionTimeout, maxSessionTimeout }: StatedSettings,
-  replyTimeout: number,
-): Promise<Bounds> {
-  const negotiated = (timeOut: number, usual: number) =>
-    askOrDefault(usual, async () => {
-      const client = await connect(address, timeOut, replyTimeout)
-      await disconnect(client)
-      return client.response!.timeOut
-    })
-  return {
-    minSessionTimeout: minSessionTimeout ?? (await negotiated(1, defaultSettings.minSessionTimeout)),
-    maxSessionTimeout:
-      maxSessionTimeout ?? (await negotiated(0x7fff_ffff, defaultSettings.maxSessionTimeout)),
-  }
-}
-
 /** TREE-92: whether a hard limit of one znode prevents a second one. */
 async function enforcesQuota(address: Address, path: string, replyTimeout: number): Promise<boolean> {
   const client = await connect(address, undefined, replyTimeout)
@@ -162,11 +164,21 @@ export async function countAcceptedConnections(
   wanted: number,
   replyTimeout: number,
   sessionIds: SessionIds,
+  report: (fault: Result) => void,
 ): Promise<number> {
   const tried = await Promise.all(
     Array.from({ length: wanted }, () => connect(address, undefined, replyTimeout).catch(() => undefined)),
   )
-  for (const client of tried) if (client !== undefined) sessionIds.add(client.sessionId)
+  try {
+    for (const client of tried) if (client !== undefined) sessionIds.add(client.sessionId)
+  } catch (error) {
+    if (!(error instanceof DeviationError)) throw error
+    report(
+      failedProbe('concurrent sessions have different ids', 'probe', deviationOf(error, undefined), [
+        `> a{1..${wanted}}: connect`,
+      ]),
+    )
+  }
   // A server may accept a connection and close it a moment later.
   const accepted = tried.filter((client) => client !== undefined).filter(({ isClosed }) => !isClosed)
   await Promise.all(accepted.map(disconnect))

@@ -1,5 +1,10 @@
 /** The "target" of `zoospec conform`, which is the server or ensemble under test: its addresses, features, settings and process control. */
-import { extensions, type OperationWith } from '../../../../spec/vocabulary/index.js'
+import {
+  extensions,
+  type OperationWith,
+  type Reply,
+  type Request,
+} from '../../../../spec/vocabulary/index.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'
@@ -70,10 +75,26 @@ export interface Target {
   readonly faulty: ReadonlyMap<Feature, string>
   /** Its only fault in `closeSession` is the missing reply. */
   readonly closesSilently?: boolean
+  /** @internal The reads whose zxids are always wrong by the same amount. */
+  readonly zxidOffsets?: readonly ZxidOffset[]
   /** @internal The run must not harm it, so the behaviours that only destructive cases need were not detected. */
   readonly isGuarded?: boolean
   /** How many connections it accepts from this machine, as far as the suite has tried. */
   readonly connections: number
+}
+
+/** @internal */
+export interface ZxidOffset {
+  readonly op: Request['op']
+  /** Whether it is that of the operation's errors. */
+  readonly isError: boolean
+  readonly offset: bigint
+}
+
+/** @internal The reply as it would be without its known offset. */
+export function correctZxid(offsets: readonly ZxidOffset[], op: Request['op'], reply: Reply): Reply {
+  const known = offsets.find((each) => each.op === op && each.isError === (reply.err !== 0))
+  return known === undefined || reply.zxid <= 0n ? reply : { ...reply, zxid: reply.zxid - known.offset }
 }
 
 export function openTo({ host, port }: Address, admits?: (bytes: Uint8Array) => boolean): Promise<Client> {

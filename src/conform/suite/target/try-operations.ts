@@ -9,9 +9,9 @@ import {
   type Reply,
   type Request,
 } from '../../../../spec/vocabulary/index.js'
+import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from '../ask-within.js'
-import { headingOf } from '../scripted-cases.js'
 import { purpose } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import type { Outages } from './outages.js'
@@ -21,6 +21,7 @@ import { type Address, type Feature, features } from './target.js'
 import { withLimit } from '../with-limit.js'
 import type { Failure } from './target-servers.js'
 import { codeOf } from '../oracle/failure-code.js'
+import { failedProbe } from './failed-probe.js'
 import { tryResumption } from './try-sessions.js'
 import { sampleRequest } from '../../../compare/scenario/sample-request.js'
 
@@ -88,6 +89,12 @@ export interface OperationTrials {
   readonly replies: ReadonlyMap<Feature, Reply>
   readonly failures: ReadonlyMap<Feature, NoAnswer>
 }
+
+/** A request of each kind that has been answered with the zxid of the last write (SERVICE-30). */
+export const listAnsweredReads = ({ replies }: OperationTrials, path: string): readonly Request[] =>
+  [...replies.keys()]
+    .map((feature) => probes[feature]!(path))
+    .filter((request) => !isWriteRequest(request) && request.op !== 'auth' && request.op !== 'sasl')
 
 export const causesByFeature = ({ faults }: OperationTrials): ReadonlyMap<Feature, string> =>
   new Map([...faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
@@ -212,13 +219,11 @@ function refusalOf(error: unknown): NoAnswer {
   throw error
 }
 
-export const faultFile = 'src/conform/suite/target/try-operations.ts'
-
 /** A faulty operation as the result of a case. */
 function faultOf(feature: Feature, { rule, code, message }: NoAnswer, cause: string): Result {
   const [op = ''] = features[feature].split(', ')
-  const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file: faultFile })
   const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
-  const deviation = { rule, code, why: message, allowed, line: undefined, cause }
-  return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op}`], decided: [], seconds: 0 }
+  return failedProbe(`${op} is answered`, 'try-operations', { rule, code, why: message, allowed, cause }, [
+    `> a: ${op}`,
+  ])
 }

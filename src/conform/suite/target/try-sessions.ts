@@ -2,9 +2,9 @@
 import { CreateMode, ErrorCode, openAcl } from '../../../../spec/vocabulary/index.js'
 import { askWithin } from '../ask-within.js'
 import type { Result } from '../result.js'
-import { headingOf } from '../scripted-cases.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { withLimit } from '../with-limit.js'
+import { failedProbe } from './failed-probe.js'
 import { type Address, openTo } from './target.js'
 
 /** How long a server that doesn't answer `closeSession` gets to close the connection, in milliseconds. */
@@ -33,17 +33,14 @@ export const noResumption = 'sessions cannot be resumed on a new connection'
 export async function tryResumption(address: Address, replyTimeout: number): Promise<Result | undefined> {
   const answer = (await resume(address, replyTimeout)) && (await resume(address, replyTimeout))
   if (answer === undefined) return undefined
-  const [rule, file] = ['SESSION-43', 'src/conform/suite/target/try-sessions.ts']
   const allowed = ['the same session (--without resumption skips the cases that need it)']
   const why = `a handshake for a live session gets ${answer}`
-  return {
-    case: headingOf({ name: `${rule}: a session can be resumed`, rules: [rule], file }),
-    outcome: 'broken',
-    deviation: { rule, code: 'not-resumed', why, allowed, line: undefined, cause: noResumption },
-    transcript: ['> a: connect', '> a: disconnect', '> a: connect session=a'],
-    decided: [],
-    seconds: 0,
-  }
+  const found = { rule: 'SESSION-43', code: 'not-resumed', why, allowed, cause: noResumption }
+  return failedProbe('a session can be resumed', 'try-sessions', found, [
+    '> a: connect',
+    '> a: disconnect',
+    '> a: connect session=a',
+  ])
 }
 
 /** Returns what the client gets instead of its session. */
