@@ -161,7 +161,9 @@ function planSuites(
   }
 
   const ofServer = cases.filter((each) => isChosen(each) && serversOf(each) === 1)
-  const ofEnsemble = cases.filter((each) => isChosen(each) && !serverActionsOf(each).includes('pause'))
+  const ofEnsemble = cases.filter(
+    (each) => isChosen(each) && (serversOf(each) > 1 || !serverActionsOf(each).includes('pause')),
+  )
   const all: readonly CaseGroup[] = [
     onServers('server', 1, [...ofServer, ...alone.filter(isChosen)]),
     onServers('ensemble', ensembleSize, [...ofEnsemble, ...inEnsemble.filter(isChosen)]),

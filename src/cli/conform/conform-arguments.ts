@@ -101,7 +101,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'COMMAND',
       'restarts it in the background on the same data; it must serve within a minute',
     ),
-    'exec-pause': flag.text('COMMAND', 'pauses a single server, like SIGSTOP'),
+    'exec-pause': flag.text('COMMAND', 'pauses a server, like SIGSTOP'),
     'exec-resume': flag.text('COMMAND', 'resumes it'),
     ...reportFlags,
   },

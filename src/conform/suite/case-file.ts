@@ -17,8 +17,9 @@
  *   `learners: kill` that follower and that observer.
  * - A line with `{1..200}` is repeated with each of these numbers, without waiting. It connects, sends a request, or awaits an expiry.
  * - `server: kill|start|pause|resume` controls the first server, `server 2: kill` the second, `servers: kill` all. Such a case runs alone, on
- *   a target that the suite may stop. After a kill, every client reconnects with its session to a running server, and the case goes on when
- *   the running servers serve. Without a quorum, `a: connect` tries for 3 seconds and must not get a session.
+ *   a target that the suite may stop. After a kill, and in an ensemble after a pause or its end, every client reconnects with its session
+ *   to a running server. The case goes on when the running servers serve.
+ *   Without a quorum, `a: connect` tries for 3 seconds and must not get a session.
  * - `frame=max` pads a write's data until its frame has the length of `jute.maxbuffer`; `frame=max-1` is one byte shorter.
  * - `wait 3000` waits that many milliseconds, while clients ping.
  * - `expire a` waits until the session of `a` has expired; `expire a: auth digest ann:secret` does so while `a` sends only that request.

@@ -9,6 +9,8 @@ import { type Case, needsZnode } from './case.js'
 import { quotas, unplaced, withoutRoot } from './case-paths.js'
 import { cleanUp } from './clean-up.js'
 import { CrashRun } from './crashes/run-crashes.js'
+import { Model } from './replication/model.js'
+import { ReplicationRun } from './replication/run-replication.js'
 import type { Barrier } from './combinations/barrier.js'
 import { causeSnapshots } from './storage/prepare-restart.js'
 import type { Deviation } from './oracle/deviation.js'
@@ -68,6 +70,7 @@ export const isDoubtful = ({ isUnclear, isLate }: Outcome): boolean => isUnclear
 
 export class CaseRound {
   private readonly coverage = new Coverage()
+  private readonly aborting = new AbortController()
   private readonly variant: ReturnType<VariantSpec['forCase']> | undefined
   private readonly details: Details
   private readonly spec: ParallelSpec
@@ -89,7 +92,7 @@ export class CaseRound {
     private readonly of: Case,
     private readonly setup: RoundSetup,
     private readonly root: string,
-    initial: InitialState,
+    private readonly initial: InitialState,
   ) {
     const { target, parts, options } = setup
     const isEnsemble = target.addresses.length > 1
@@ -118,6 +121,7 @@ export class CaseRound {
   }
 
   abort(): void {
+    this.aborting.abort()
     this.clients.drop()
   }
 
@@ -128,7 +132,8 @@ export class CaseRound {
     const paths: string[] = !needsZnode(of) ? [] : needsQuotas(of) ? [root, quotas + root] : [root]
     if (of.kind === 'files') paths.push(historyRoot)
     return cleanUp({ ...parts, control: options.control }, of, paths, {
-      isBroken: deviation !== undefined,
+      // A case of replication continues after its members have diverged.
+      isBroken: deviation !== undefined || (of.kind === 'replication' && this.details.found.length > 0),
       isLast,
     })
   }
@@ -177,6 +182,16 @@ export class CaseRound {
         return this.runWithClients(new CaseRun(of, clients, spec, runOptions))
       case 'crashes':
         return this.runWithClients(new CrashRun(of.crashes, clients, spec, runOptions))
+      case 'replication': {
+        const { missing, faulty } = this.setup.target
+        const model = new Model(this.variant ?? service, this.initial, this.coverage)
+        return new ReplicationRun(of.replication, model, this.details, {
+          ...runOptions,
+          offers: (feature) =>
+            !missing.has(feature) &&
+            (!faulty.has(feature) || (feature === 'closeSession' && runOptions.closesSilently)),
+        }).run(clients.unchecked, this.aborting.signal)
+      }
       case 'bytes': {
         const maxBuffer = configured?.maxBuffer
         return runBytes(of, this.addressOf(1), of.exchange(root), { replyTimeout, maxBuffer, admits })

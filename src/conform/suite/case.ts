@@ -3,10 +3,11 @@ import { equalBytes } from '../../base/collections/copy-bytes.js'
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
-import type { Role, ServerAction } from './target/target.js'
+import { type Role, type ServerAction, serverActions } from './target/target.js'
 import type { Exchange } from './bytes/exchange.js'
 import type { Combination } from './combinations/dimensions.js'
 import type { Crashes } from './crashes/crashes.js'
+import { hasPause, type Replication } from './replication/replication.js'
 import type { Files } from './storage/files.js'
 
 /** A line of a case: a scenario's command, or one that only cases have. */
@@ -64,7 +65,7 @@ export interface Step {
 }
 
 /** A conformance test. `public-case.ts` converts it from and to the `Case` of `zoospec/conform`. */
-export type Case = StepsCase | BytesCase | CrashCase | FilesCase
+export type Case = StepsCase | BytesCase | CrashCase | ReplicationCase | FilesCase
 
 /** Clients run its steps. */
 interface StepsCase extends CaseBase {
@@ -83,6 +84,12 @@ export interface CrashCase extends CaseBase {
   readonly crashes: Crashes
 }
 
+/** Separates one member of an ensemble from the others, and compares all afterwards. */
+export interface ReplicationCase extends CaseBase {
+  readonly kind: 'replication'
+  readonly replication: Replication
+}
+
 /** Starts the server on snapshots and logs. */
 interface FilesCase extends CaseBase {
   readonly kind: 'files'
@@ -99,7 +106,7 @@ export interface CaseBase {
   readonly destructive: string | undefined
   /** The file, from the project's root. */
   readonly file: string
-  /** Empty in a case of bytes, crashes or files. */
+  /** Empty in a case of bytes, crashes, replication or files. */
   readonly steps: readonly Step[]
   /** A generator wrote its steps. It may fail in each way that a baseline knows from any case. */
   readonly isGenerated?: boolean
@@ -112,6 +119,7 @@ export const isBuiltIn = ({ file }: Case): boolean => /^(spec|src.conform|docs.f
 
 /** How many servers of an ensemble a case is about; 1 for most. */
 export function serversOf(of: Case): number {
+  if (of.kind === 'replication') return minWithQuorum
   if (of.kind === 'crashes' && of.crashes.leavesOne === true) return minWithQuorum
   const commands = of.steps.flatMap((each) => each.commands)
   if (commands.some((each) => 'role' in each || 'roles' in each)) return minWithQuorum
@@ -129,6 +137,7 @@ const minWithQuorum = 3
 /** How the case stops and starts servers; most cases don't. */
 export function serverActionsOf(each: Case): readonly ServerAction[] {
   const { kind, steps } = each
+  if (kind === 'replication') return hasPause(each.replication) ? serverActions : ['kill', 'start']
   if (kind === 'crashes' || kind === 'files' || hasCommand(each, 'snapshotting')) return ['kill', 'start']
   return steps.flatMap(({ commands }) =>
     commands.flatMap((each) => (each.type === 'server' ? [each.action] : [])),
@@ -138,8 +147,9 @@ export function serverActionsOf(each: Case): readonly ServerAction[] {
 export const hasCommand = ({ steps }: Case, ...types: readonly CaseCommand['type'][]): boolean =>
   steps.some(({ commands }) => commands.some(({ type }) => types.includes(type)))
 
-/** Several clients send requests at once, so the case can take another course in each run. */
-export const hasRace = ({ steps }: Case): boolean =>
+/** Several clients send requests at once, or members elect and take snapshots, so the case can take another course in each run. */
+export const hasRace = ({ kind, steps }: Case): boolean =>
+  kind === 'replication' ||
   steps.some(
     ({ commands }) =>
       new Set(commands.flatMap((each) => (each.type === 'request' ? each.client : []))).size > 1,

@@ -124,7 +124,7 @@ export class CasesOnTarget {
     const { servers } = this.parts
     const { replyTimeout = defaultReplyTimeout } = this.options
     const lines = linesFor(each, this.options)
-    if (each.combination === undefined) await servers.runWith(lines)
+    if (each.combination === undefined && each.kind !== 'replication') await servers.runWith(lines)
     else if (!(await servers.tryRunWith(lines))) return `the server exits with ${lines.join(', ')}`
     if (setsInterval(each, this.options) && !(await this.obeysInterval()))
       return `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`
@@ -153,8 +153,9 @@ export class CasesOnTarget {
     if (ignored !== undefined) return { result: skipped(each, ignored), isClean: true }
     // Crashes stop each server in turn, and a case that names no second server stops all.
     const stopsAll = each.kind === 'crashes' || (serversOf(each) === 1 && serverActionsOf(each).length > 0)
-    // A combination names its servers by their roles.
-    const rounds = stopsAll || each.combination !== undefined ? 1 : addresses.length
+    // Combinations and cases of replication name their servers by their roles.
+    const rounds =
+      stopsAll || each.kind === 'replication' || each.combination !== undefined ? 1 : addresses.length
     let seconds = 0
     const unchecked: string[] = []
     const failures: Result[] = []
@@ -204,7 +205,8 @@ export class CasesOnTarget {
   /** Runs a case once, and cleans up. A doubtful failure is retried. */
   private async runRound(each: Case, round: Round, tries = 5): Promise<Attempt> {
     const { target, parts, options } = this
-    await parts.servers.runWith(linesFor(each, options)) // a failed try has renewed them
+    // A failed try has reset the settings. Members that diverged in an earlier case would fail any case of replication.
+    await parts.servers.beginCase(linesFor(each, options), each.kind === 'replication')
     const { fitted, maxBuffer, isShrunk } = await fitCase(
       each,
       `${parts.suiteRoot.root}/999999`,

@@ -2,6 +2,7 @@
 import type { Exchange } from './bytes/exchange.js'
 import type { CaseBase, Case as SuiteCase } from './case.js'
 import type { Crashes } from './crashes/crashes.js'
+import type { Replication } from './replication/replication.js'
 import type { Result as SuiteResult } from './result.js'
 import type { Files } from './storage/files.js'
 
@@ -11,6 +12,8 @@ export interface Case extends CaseBase {
   readonly exchange?: (root: string) => Exchange
   /** Instead of steps: crashes while clients write. */
   readonly crashes?: Crashes
+  /** @internal Instead of steps: one member is separated from the others. */
+  readonly replication?: Replication
   /** Instead of steps: the server starts on these snapshots and logs. */
   readonly files?: () => Files
 }
@@ -60,10 +63,11 @@ export function withoutKind(each: SuiteCase): Case {
 
 function withKind(given: Case): SuiteCase {
   // A spread alone would miss the getters of a class.
-  const { name, rules, source, destructive, file, steps, exchange, files, crashes } = given
+  const { name, rules, source, destructive, file, steps, exchange, files, crashes, replication } = given
   const base = { ...given, name, rules, source, destructive, file, steps }
   if (exchange !== undefined) return { ...base, kind: 'bytes', exchange }
   if (files !== undefined) return { ...base, kind: 'files', files: files.bind(given) }
   if (crashes !== undefined) return { ...base, kind: 'crashes', crashes }
+  if (replication !== undefined) return { ...base, kind: 'replication', replication }
   return { ...base, kind: 'steps' }
 }

@@ -276,8 +276,10 @@ export class CaseRun {
       await control(action, servers)
       return before
     })
-    this.isRunning = action !== 'pause'
-    if (action === 'kill') {
+    const { isEnsemble } = this.options
+    this.isRunning = isEnsemble || action !== 'pause'
+    // In an ensemble, a pause and its end may cause an election, as a crash does.
+    if (isEnsemble ? action !== 'start' : action === 'kill') {
       this.clients.drop()
       for (const each of this.clients.all) {
         each.isIgnored = true
@@ -291,7 +293,8 @@ export class CaseRun {
       this.beforeElection = [...this.clients.all]
     }
     if (action === 'start' && !wereServing) for (const each of this.clients.all) each.countAsActive(began)
-    if (action === 'resume') for (const each of this.clients.all) await this.checkAfterPause(each)
+    if (action === 'resume' && !isEnsemble)
+      for (const each of this.clients.all) await this.checkAfterPause(each)
   }
 
   /** SERVICE-16: a server may close a connection after a pause. The case checks the session. */

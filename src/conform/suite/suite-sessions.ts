@@ -17,6 +17,8 @@ interface StartupOptions {
   readonly replyTimeout?: number
   /** Time limit for a new session, in milliseconds. */
   readonly limit?: number
+  /** Whether to retry after the session id 0, with which some members answer while they have no leader. */
+  readonly needsId?: boolean
   readonly signal?: AbortSignal | undefined
 }
 
@@ -27,13 +29,20 @@ export async function connectWhenReady(
     hasEnded = () => false,
     replyTimeout = defaultReplyTimeout,
     limit = startLimit * replyTimeout,
+    needsId = false,
     signal,
   }: StartupOptions = {},
 ): Promise<Client> {
   const until = performance.now() + limit
   for (;;) {
     try {
-      return await connect(address, 40_000, Math.max(1000, replyTimeout / 10)) // Apache's server may never answer a handshake that comes while it starts
+      const client = await connect(address, 40_000, Math.max(1000, replyTimeout / 10)) // Apache's server may never answer a handshake that comes while it starts
+      if (!needsId || client.sessionId !== 0n) return client
+      client.destroy()
+      throw new NoSession(
+        'handshake-refused',
+        `${address.host}:${address.port} answers with the session id 0`,
+      )
     } catch (error) {
       const isOver = hasEnded() || performance.now() > until || signal?.aborted === true
       if (!(error instanceof UnusableTarget) || isOver) throw error

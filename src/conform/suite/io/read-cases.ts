@@ -1,4 +1,4 @@
-/** Reads all cases: `spec/<subsystem>/cases/*.txt`, the generated programs, the exchanges of bytes, and the cases of crashes and files. */
+/** Reads all cases: `spec/<subsystem>/cases/*.txt`, the generated programs, the exchanges of bytes, and the cases of crashes, replication and files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findRoot } from '../../../base/io/read-rules.js'
@@ -7,6 +7,7 @@ import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'
 import { crashCases } from '../crashes/crash-cases.js'
 import { generatedCases } from '../generated/generated-cases.js'
+import { replicationCases } from '../replication/replication-cases.js'
 import { fileCases } from '../storage/file-cases.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 
@@ -21,5 +22,12 @@ export function readCases(root = findRoot()): readonly Case[] {
         parseCases(decodeText(readFileSync(join(folder, name)), name), `spec/${subsystem}/cases/${name}`),
       )
   })
-  return [...written, ...generatedCases(), ...crashCases(), ...fileCases(), ...byteCases()]
+  return [
+    ...written,
+    ...generatedCases(),
+    ...crashCases(),
+    ...replicationCases(),
+    ...fileCases(),
+    ...byteCases(),
+  ]
 }

@@ -94,6 +94,7 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
 /** The first edition that has a case. A user's own case could run in every edition. */
 export function findFirstEdition(each: Case): number {
   const { name, combination } = each
+  if (each.kind === 'replication') return 7
   if (combination !== undefined) return / (size|settings|closing)=/.test(name) ? 4 : 3
   if (!isBuiltIn(each)) return 1
   const titles = titlesOf(name)

@@ -3,6 +3,7 @@
  * because the others expect an empty container to stay.
  */
 import { type Case, hasCommand } from '../case.js'
+import { hasLongLag } from '../replication/replication.js'
 import {
   alwaysDiff,
   alwaysSnap,
@@ -22,6 +23,7 @@ export const setsInterval = (each: Case, { configured, control }: VisitOptions):
 export const linesFor = (each: Case, options: VisitOptions): readonly string[] => [
   ...(setsInterval(each, options) ? reaping : []),
   ...(hasCommand(each, 'snapshotting') ? snapshotting : []),
+  ...(each.kind === 'replication' && hasLongLag(each.replication) ? [...snapshotting, ...alwaysSnap] : []),
   ...(each.combination?.route.isLocal === true ? localSessions : []),
   ...(each.combination?.origin === 'DIFF' ? alwaysDiff : []),
   ...(each.combination?.origin === 'SNAP' ? alwaysSnap : []),

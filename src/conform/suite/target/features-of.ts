@@ -5,6 +5,7 @@ import type { Exchange } from '../bytes/exchange.js'
 import type { Case, CaseCommand } from '../case.js'
 import { quotas } from '../case-paths.js'
 import { interleaved } from '../interleaved.js'
+import { optionalFeatures } from '../replication/workload.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import { type Feature, features } from './target.js'
 
@@ -25,6 +26,8 @@ const featuresOfFiles: readonly Feature[] = [
 export async function findNeededFeatures(cases: readonly Case[]): Promise<ReadonlySet<Feature>> {
   const needed = new Set<Feature>()
   for await (const each of interleaved(cases)) for (const feature of featuresOf(each)) needed.add(feature)
+  if (cases.some(({ kind }) => kind === 'replication'))
+    for (const feature of optionalFeatures) needed.add(feature)
   return needed
 }
 
@@ -42,6 +45,9 @@ export function featuresOf(each: Case): ReadonlySet<Feature> {
       return new Set(featuresOfBytes(each.exchange('')))
     case 'files':
       return new Set(featuresOfFiles)
+    // It omits the requests that need more.
+    case 'replication':
+      return new Set(['create', 'delete', 'setData', 'getData', 'getChildren'])
     case 'crashes': {
       const ofWrites = each.crashes.writes('a', 1).flatMap((text) => featuresOfRequest(parseRequest(text)))
       // The suite reads all znodes after a crash.

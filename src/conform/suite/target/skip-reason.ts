@@ -53,7 +53,7 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   if (hasCommand(each, 'snapshotting', 'beginningLog') && control.dataFolderOf === undefined)
     return "the suite has to see the server's files (use --launch with {config})"
   if (!actions.includes('pause')) return undefined
-  if (addresses.length > 1) return 'only a single server can be paused'
+  if (addresses.length > 1 && servers === 1) return 'the case pauses a single server'
   return control.pause === undefined
     ? 'the server has to be paused (use --exec-pause and --exec-resume)'
     : undefined

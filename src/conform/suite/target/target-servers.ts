@@ -57,6 +57,8 @@ export class TargetServers {
   private readonly connections: Map<number, Client>
   /** What each server has answered to `srvr` since the last crash or start. */
   private modes: Promise<readonly (string | undefined)[]> | undefined
+  /** No case has run since the servers were started without data. */
+  private isEmpty = false
   /** Serializes the calls of `tryRunWith`. */
   private reconfiguring: Promise<unknown> = Promise.resolve()
   /** The failed starts, by their extra lines of zoo.cfg. */
@@ -84,7 +86,12 @@ export class TargetServers {
   /** More than half of the voters run: a quorum, whatever their configuration. */
   get areServing(): boolean {
     const voters = this.all.filter((each) => each !== this.control?.observer)
-    return 2 * voters.filter((each) => !this.down.has(each)).length > voters.length
+    return 2 * voters.filter((each) => this.isAwake(each)).length > voters.length
+  }
+
+  /** A single server keeps its connections and its role during a pause, so it counts as awake. */
+  private isAwake(server: number): boolean {
+    return !this.down.has(server) && (this.all.length === 1 || !this.paused.has(server))
   }
 
   /** The first server that reports the role. */
@@ -95,7 +102,7 @@ export class TargetServers {
 
   private async askMode(server: number): Promise<string | undefined> {
     const { host, port } = this.addresses[server - 1]!
-    return this.down.has(server) ? undefined : (await statusOf(port, host, this.replyTimeout))?.mode
+    return this.isAwake(server) ? (await statusOf(port, host, this.replyTimeout))?.mode : undefined
   }
 
   /** Whether a server that should run has exited, as far as that is known. */
@@ -108,7 +115,7 @@ export class TargetServers {
     return this.connections.get(server)
   }
 
-  /** Kills, starts, pauses or resumes servers. After a kill or start, a running quorum must serve in time, or it throws {@link DeviationError}. */
+  /** Kills, starts, pauses or resumes servers. Afterwards a running quorum must serve in time, or it throws {@link DeviationError}. */
   async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
     // A start applies to the servers that are down, and any other action to those that aren't.
     const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
@@ -122,9 +129,11 @@ export class TargetServers {
     for (const each of concerned)
       if (action === 'kill' || action === 'pause') changed.add(each)
       else changed.delete(each)
-    // The remaining servers elect a leader, which may close every connection.
-    if (action === 'kill') this.dropClients()
-    if (changed !== this.down || !this.areServing) return
+    if (action === 'kill') for (const each of concerned) this.paused.delete(each)
+    if (changed === this.paused && this.all.length === 1) return
+    // The running servers may elect a leader, which may close every connection.
+    if (action !== 'start') this.dropClients()
+    if (!this.areServing) return
     await this.connectUnderLeader().catch((error: Error) => {
       if (error instanceof DeviationError) throw error
       const ended = concerned.find((server) => this.control!.hasEnded?.(server) === true)
@@ -145,7 +154,7 @@ export class TargetServers {
         ended === undefined
           ? `does-not-serve ${codeOf(error)}`
           : `exits-at-start ${masked(this.lastOutputOf(ended).join(' '))}`,
-        `after a crash ${found}`,
+        `after a ${changed === this.down ? 'crash' : 'pause'} ${found}`,
       )
     })
     await this.suiteRoot.ensureRoot()
@@ -285,6 +294,14 @@ export class TargetServers {
     else if (lines.length > 0) this.configure(lines)
   }
 
+  /** Called before each case. @param needsEmpty restarts launched servers without the data of earlier cases */
+  async beginCase(lines: readonly string[], needsEmpty: boolean): Promise<void> {
+    await this.runWith(lines)
+    const { renew, renewWith = renew } = this.control ?? {}
+    if (needsEmpty && !this.isEmpty && renewWith !== undefined) await this.renew(() => renewWith(lines))
+    this.isEmpty = false
+  }
+
   /** As {@link runWith}, for concurrent cases. False if a server exits with these lines, which is how it may refuse them. */
   tryRunWith(lines: readonly string[]): Promise<boolean> {
     const attempt = this.reconfiguring.then(async () => {
@@ -305,6 +322,7 @@ export class TargetServers {
   /** Restarts all servers with empty data directories. */
   async renew(start = () => this.control!.renew!()): Promise<void> {
     await start()
+    this.isEmpty = true
     this.sessionIds.clear()
     this.down.clear()
     this.paused.clear()
@@ -325,7 +343,7 @@ export class TargetServers {
   /** Opens a session on each running server, which needs a quorum. */
   private async connectAll(): Promise<void> {
     this.modes = undefined
-    const missing = this.all.filter((each) => !this.down.has(each) && !this.connections.has(each))
+    const missing = this.all.filter((each) => this.isAwake(each) && !this.connections.has(each))
     const opened = await Promise.all(missing.map(async (each) => [each, await this.sessionOn(each)] as const))
     for (const [server, client] of opened) this.connections.set(server, client)
     this.clients.splice(0, this.clients.length, ...this.connections.values())
@@ -335,7 +353,12 @@ export class TargetServers {
   private async sessionOn(server: number, limit = startLimit * this.replyTimeout): Promise<Client> {
     const hasEnded = () => this.control?.hasEnded?.(server) ?? false
     const { replyTimeout } = this
-    const client = await connectWhenReady(this.addresses[server - 1]!, { hasEnded, replyTimeout, limit })
+    const client = await connectWhenReady(this.addresses[server - 1]!, {
+      hasEnded,
+      replyTimeout,
+      limit,
+      needsId: this.all.length > 1,
+    })
     this.control?.noteAnswer?.(server)
     return client
   }
