@@ -18,7 +18,7 @@ const cases: readonly Workload[] = [
     title: 'a crash during writes loses no answered write, and only the last of each client’s others',
     after,
     writes: (client, nth) => [
-      `create2 /${client}/${nth} data=${client}${nth}`,
+      `create /${client}/${nth} data=${client}${nth}`,
       `setData /${client}/${nth} data=${client}${nth}-again`,
       `create /${client}/${nth}/below data=${client}${nth}-below`,
     ],
@@ -67,7 +67,7 @@ const cases: readonly Workload[] = [
     title: 'without a quorum no write is answered, and all answered writes are there afterwards',
     after,
     leavesOne: true,
-    writes: (client, nth) => [`create2 /${client}/${nth} data=${client}${nth}`],
+    writes: (client, nth) => [`create /${client}/${nth} data=${client}${nth}`],
   },
 ]
 

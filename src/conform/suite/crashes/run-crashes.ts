@@ -8,7 +8,7 @@ import { holdsWithin } from '../wait-until.js'
 import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
 import { interleaved } from '../interleaved.js'
-import { DeviationError, deviationOf } from '../oracle/deviation.js'
+import { DeviationError, withSymptoms } from '../oracle/deviation.js'
 import { haveSurvived } from '../oracle/ended-sessions.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
 import type { Outcome, CaseRunOptions } from '../run-case.js'
@@ -66,7 +66,7 @@ export class CrashRun {
         : outcome
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error
-      const deviation = deviationOf(error, undefined)
+      const deviation = withSymptoms([error, ...asWithCreate2(error)], undefined)
       const isLate = !(await haveSurvived(this.clients.lateClients, this.options))
       return { deviation, isLate, transcript: this.transcript }
     }
@@ -197,6 +197,12 @@ export class CrashRun {
   private async compare(rule: string): Promise<void> {
     compareSubtrees(rule, this.options.root, await this.readSubtree(), this.spec)
   }
+}
+
+/** Baselines and waivers of earlier releases name these writes as `create2`. */
+function asWithCreate2({ rule, code, message, allowed }: DeviationError): readonly DeviationError[] {
+  const rename = (text: string) => text.replaceAll(/\bcreate(?= \/\w\/[#\d]+ data=)/g, 'create2')
+  return rename(code) === code ? [] : [new DeviationError(rule, rename(code), rename(message), allowed)]
 }
 
 function named(servers: readonly number[], of: number): string {

@@ -24,11 +24,11 @@ import {
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
-import { findFirstEdition } from './editions.js'
+import { findFirstEdition, neededOptionalRequest } from './editions.js'
 import { KnownFailures } from './known-failures.js'
 import { isLaterSkip, wasUnguarded } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
-import { notReached } from '../oracle/deviation.js'
+import { notReached, wayOf } from '../oracle/deviation.js'
 import { noResumption } from '../target/try-sessions.js'
 
 /** A case in an earlier report. */
@@ -184,7 +184,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   // A seeded random case is never excused, because it is meant to find new failures.
   if (earlier.length === 0 && edition < findFirstEdition(of) && !isSeeded(result))
     return added('the baseline lacks this case')
-  if (executed.length === 0 && earlier.length > 0 && result.omitted !== undefined && edition < 7)
+  const hasFewerNeeds = edition < 7 && (result.omitted !== undefined || neededOptionalRequest(of))
+  if (executed.length === 0 && earlier.length > 0 && hasFewerNeeds)
     return added('the baseline skipped this case for a feature that it does not test')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
   const lost = result.omitted?.find((feature) =>
@@ -209,6 +210,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
       (way) => each.rule === way.rule && isSameWay(exists(each) ? each : { ...each, step: undefined }, way),
     )
   if (failures.some(recurs)) return known
+  // The reply to `create2` showed a wrong Stat under another rule than the tree after a crash does.
+  if (hasFewerNeeds && failures.some((each) => wayOf(each) === wayOf(failure))) return known
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
   const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`

@@ -94,12 +94,26 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
 /** The first edition that has a case. A user's own case could run in every edition. */
 export function findFirstEdition(each: Case): number {
   const { name, combination } = each
-  if (each.kind === 'replication') return 7
+  if (each.kind === 'replication' || name.includes('getEphemerals lists the znodes of create2')) return 7
   if (combination !== undefined) return / (size|settings|closing)=/.test(name) ? 4 : 3
   if (!isBuiltIn(each)) return 1
   const titles = titlesOf(name)
   return [...addedTitles].find(([, added]) => titles.some((title) => added.includes(title)))?.[0] ?? 1
 }
+
+/** Before edition 7, the cases with these words needed `create2` or `getEphemerals`. */
+const freedTitles = [
+  'a crash during writes loses no answered write',
+  'without a quorum no write is answered',
+  'if all servers crash, they have everything',
+  'a session outlives a crash',
+  'a session moves away from a server that crashed',
+  'a session continues over another server',
+  'a wrong password is refused on another server',
+]
+
+export const neededOptionalRequest = (each: Case): boolean =>
+  isBuiltIn(each) && freedTitles.some((title) => each.name.includes(title))
 
 /** Editions before the fifth don't record their number, but each has added a field to the report. */
 export function inferEdition(report: Readonly<Record<string, unknown>>, isFirstFormat: boolean): number {
