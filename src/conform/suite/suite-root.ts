@@ -79,7 +79,7 @@ export class SuiteRoot {
 
   /** Deletes what killed runs have left: znodes with the suite's data whose session has ended. */
   async deleteLeftovers(): Promise<void> {
-    if (!(['getChildren', 'getData', 'delete'] as const).every(this.offers)) return
+    if (!(['getChildren', 'getData', 'exists', 'delete'] as const).every(this.offers)) return
     const { result } = await this.ask({ op: 'getChildren', path: '/', watch: false })
     if (result?.op !== 'getChildren') return
     for (const name of result.children.filter((each) => ownName.test(each))) {
