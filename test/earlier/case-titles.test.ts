@@ -170,3 +170,16 @@ test('an earlier title selects its case, and its failure stays known', (t) => {
   t.is(conformArguments(['2181', '--except', earlier]).cases.length, cases.length - 1)
   t.is(report([fails(name)], baseline(t, [fails(earlier)])).code, 0)
 })
+
+test('a case that an earlier release skipped for create2 may fail against its baseline', (t) => {
+  const freed = cases.find(({ name }) => name.includes('a crash during writes loses no answered write'))!
+  const results = [
+    { ...server, name: freed.name, outcome: 'skipped', failure: undefined, choices: [] },
+  ] as const
+  const standingIn = (edition: number) =>
+    new Baseline([{ edition, choices: [], results }]).compare(
+      [{ ...failing(freed), ...server }],
+      new Map(),
+    )[0]!.baseline?.standing
+  t.deepEqual([6, 7].map(standingIn), ['added', 'new'])
+})

@@ -1,5 +1,6 @@
-/** The crash cases on an ensemble of Apache ZooKeeper that the suite starts. */
+/** The cases of crashes and replication on an ensemble of Apache ZooKeeper that the suite starts. */
 import test from 'ava'
+import { replicationCases } from '../../src/conform/suite/replication/replication-cases.js'
 import { runConform } from '../conform/suite/run-conform.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { skipMissing } from '../support/skips.js'
@@ -9,6 +10,7 @@ const apache = apacheCommand()
 for (const words of [
   'a session moves away from a server that crashed',
   'a new leader restarts the timeout',
+  ...replicationCases().map(({ name }) => name),
 ]) {
   const title = `Apache ZooKeeper: ${words}`
   if (!isApacheInstalled) skipMissing(title, 'zookeeper')

@@ -14,6 +14,7 @@ import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
 import { combinationMutants } from './combinations.js'
+import { failoverMutants } from './failover.js'
 import { outsideMutants } from './outside.js'
 import { flowMutants } from './flow.js'
 import { livenessMutants } from './liveness.js'
@@ -48,6 +49,7 @@ export const mutants: readonly Mutant[] = [
   ...storageMutants,
   ...storedListMutants,
   ...outsideMutants,
+  ...failoverMutants,
   ...combinationMutants,
   ...electionMutants,
   ...zabMutants,

@@ -162,7 +162,7 @@ export class Session {
     const allowed = `it lasts for ${this.granted!.timeOut} ms`
     return new DeviationError(
       'SERVICE-51',
-      'member-lacks session',
+      `member-lacks ${this.name.startsWith('idle') ? 'idle-session' : 'session'}`,
       why,
       [allowed],
       'a living session is lost in a failover',

@@ -59,6 +59,8 @@ const listCreations = (n: number, writer: string): readonly Line[] => [
     ...['guarded', 'deleted', 'restricted'].map(
       (name) => `create /${n}/${name} data=first ${aclFor(`first${n}`)}`,
     ),
+    // Apache can't start from a snapshot during which `setACL` has introduced an ACL (ACL-25), so this one exists earlier.
+    `create /${n}/readable ${aclFor(`second${n}`, 'ra')}`,
     'create /queue/n- mode=persistentSequential',
     // The counter of sequence numbers then differs from the number of children.
     'multi create /queue/gone; delete /queue/gone',
