@@ -187,6 +187,7 @@ export class CaseRound {
         const model = new Model(this.variant ?? service, this.initial, this.coverage)
         return new ReplicationRun(of.replication, model, this.details, {
           ...runOptions,
+          startIdle: (which) => this.setup.parts.servers.startIdle(which.map(this.numberOf)),
           offers: (feature) =>
             !missing.has(feature) &&
             (!faulty.has(feature) || (feature === 'closeSession' && runOptions.closesSilently)),

@@ -54,16 +54,18 @@ const entries: readonly Omit<FailoverMutant, 'tests'>[] = [
   {
     id: 'snapshot-brings-no-new-sessions',
     ...inSnapshot('for (const [id] of sessions) if (!old.sessions.has(id)) sessions.delete(id)'),
-    rules: ['SERVICE-51'],
-    only: waking,
-    codes: ['member-lacks session'],
-  },
-  {
-    id: 'snapshot-loses-the-timeouts',
-    ...inSnapshot('for (const [id] of sessions) sessions.set(id, 600000)'),
     rules: ['SERVICE-56'],
     only: waking,
     codes: ['member-never-expires'],
+  },
+  {
+    id: 'election-loses-the-sessions',
+    file,
+    find: 'this.sessions = new Map(this.entries());',
+    replace: 'this.sessions = new Map();',
+    rules: ['SERVICE-51'],
+    only: 'ends no session alone',
+    codes: ['member-lacks session'],
   },
   {
     id: 'old-leader-keeps-uncommitted-znodes',
@@ -72,7 +74,7 @@ const entries: readonly Omit<FailoverMutant, 'tests'>[] = [
     replace:
       'if (isTruncated) {\n            const { tree } = this; this.load(); tree.lastProcessedZxid = this.tree.lastProcessedZxid; this.use(tree, this.sessions);',
     rules: ['SERVICE-25'],
-    only: 'wakes up with uncommitted writes',
+    only: 'an idle successor',
     codes: ['member-keeps znode', 'member-lacks znode', 'member-differs data'],
   },
   {

@@ -96,6 +96,12 @@ const cases: Readonly<Record<string, Replication>> = {
       ['kill subject', 'start others', 'change', 'write many', 'change', 'start subject', 'compare'],
       restart,
     ),
+  'SERVICE-26, SERVICE-70: a deposed leader with a longer log agrees with an idle successor': ofRole(
+    'leader',
+    logUncommitted,
+    ['pause subject', 'start others without writes', 'resume subject', 'compare'],
+    restart,
+  ),
 }
 
 export function replicationCases(): readonly ReplicationCase[] {

@@ -3,6 +3,8 @@ import type { ServerAction } from '../target/target.js'
 
 export type ReplicationStep =
   | `${ServerAction} ${'subject' | 'others' | 'all'}`
+  /** They elect a leader, whose log stays shorter than the subject's. */
+  | 'start others without writes'
   /** One round of `workload.ts`, through the subject if it serves. */
   | 'change'
   /** So many writes that an absent member needs a snapshot. */

@@ -124,6 +124,8 @@ export class ReplicationRun {
 
   private async take(step: ReplicationStep): Promise<void> {
     switch (step) {
+      case 'start others without writes':
+        return this.startIdle()
       case 'change':
         return this.change()
       case 'write many':
@@ -163,6 +165,13 @@ export class ReplicationRun {
       else this.stopped.delete(server)
     if (action === 'resume') await this.pending?.awaitReplies(this.options.replyTimeout / 5)
     if (this.options.areServing()) await this.settle()
+  }
+
+  private async startIdle(): Promise<void> {
+    this.transcript.push(...this.others.map((server) => `> server ${server}: start, without clients`))
+    if (!(await this.options.startIdle(this.others)))
+      this.oracle.unchecked.add('whether the others had elected a leader before the old one returned')
+    for (const server of this.others) this.stopped.delete(server)
   }
 
   /** Each session writes through a running member. Only a paused member's own client stays there, with its watches and requests. */

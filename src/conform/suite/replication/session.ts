@@ -19,6 +19,8 @@ import type { Model } from './model.js'
 import { authentication } from './workload.js'
 
 export interface ReplicationOptions extends CaseRunOptions {
+  /** Starts servers without a write. Returns whether they report a leader. */
+  readonly startIdle: (servers: readonly number[]) => Promise<boolean>
   readonly offers: (feature: Feature) => boolean
 }
 

@@ -12,6 +12,7 @@ import type { Heartbeat } from './heartbeat.js'
 import type { Role, ServerAction, ServerControl, Address } from './target.js'
 import type { SessionIds } from '../oracle/session-ids.js'
 import { connect, disconnect, connectWhenReady, startLimit } from '../suite-sessions.js'
+import { waitUntil } from '../wait-until.js'
 import { succeeds } from '../with-limit.js'
 import { codeOf, masked } from '../oracle/failure-code.js'
 
@@ -50,6 +51,8 @@ const withoutRestart = ({ code, text }: Failure, error: unknown): Failure => ({
 
 /** Time until the end of a process is noticed, in milliseconds. */
 const exitTime = 200
+/** How long servers may elect without a client, in milliseconds. The sessions of a case have to outlast it. */
+const idleElectionTime = 10_000
 
 export class TargetServers {
   private readonly down = new Set<number>()
@@ -119,18 +122,9 @@ export class TargetServers {
   async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
     // A start applies to the servers that are down, and any other action to those that aren't.
     const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
-    const act = (server: number) =>
-      this.control![action]!(server).catch((error: unknown) => {
-        // A server that refuses its data may end at once. It then fails like one that ends later.
-        if (action !== 'start' || this.control!.hasEnded?.(server) !== true) throw error
-      })
-    await Promise.all(concerned.map(act))
-    const changed = action === 'kill' || action === 'start' ? this.down : this.paused
-    for (const each of concerned)
-      if (action === 'kill' || action === 'pause') changed.add(each)
-      else changed.delete(each)
-    if (action === 'kill') for (const each of concerned) this.paused.delete(each)
-    if (changed === this.paused && this.all.length === 1) return
+    await this.act(action, concerned)
+    const isOfPause = action === 'pause' || action === 'resume'
+    if (isOfPause && this.all.length === 1) return
     // The running servers may elect a leader, which may close every connection.
     if (action !== 'start') this.dropClients()
     if (!this.areServing) return
@@ -154,10 +148,33 @@ export class TargetServers {
         ended === undefined
           ? `does-not-serve ${codeOf(error)}`
           : `exits-at-start ${masked(this.lastOutputOf(ended).join(' '))}`,
-        `after a ${changed === this.down ? 'crash' : 'pause'} ${found}`,
+        `after a ${isOfPause ? 'pause' : 'crash'} ${found}`,
       )
     })
     await this.suiteRoot.ensureRoot()
+  }
+
+  /** Starts servers without opening a session, which would be a write. Returns whether one reports in time that it leads. */
+  async startIdle(servers: readonly number[]): Promise<boolean> {
+    await this.act('start', servers)
+    const findLeader = async () =>
+      (await Promise.all(servers.map((each) => this.askMode(each)))).find((mode) => mode === 'leader')
+    return (await waitUntil(findLeader, idleElectionTime, 100)) !== undefined
+  }
+
+  private async act(action: ServerAction, servers: readonly number[]): Promise<void> {
+    const actOn = (server: number) =>
+      this.control![action]!(server).catch((error: unknown) => {
+        // A server that refuses its data may end at once. It then fails like one that ends later.
+        if (action !== 'start' || this.control!.hasEnded?.(server) !== true) throw error
+      })
+    await Promise.all(servers.map(actOn))
+    for (const each of servers) {
+      this.down.delete(each)
+      this.paused.delete(each)
+      if (action === 'kill') this.down.add(each)
+      if (action === 'pause') this.paused.add(each)
+    }
   }
 
   /** Adds lines to the zoo.cfg of all servers, instead of those of the previous call. They take effect at the next start. */
