@@ -14,7 +14,7 @@ import type { Role } from './target/target.js'
 import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
 import { type Deviation, DeviationError, deviationOf } from './oracle/deviation.js'
 import type { SessionIds } from './oracle/session-ids.js'
-import type { ParallelSpec } from './oracle/parallel-spec.js'
+import { type ParallelSpec, placeOf } from './oracle/parallel-spec.js'
 import { SkippedCase } from './scripted-cases.js'
 import { withLimit } from './with-limit.js'
 import { codeOf } from './oracle/failure-code.js'
@@ -177,7 +177,7 @@ export class CaseClients {
     if (session === undefined) return 0n
     const own = this.all.filter(({ client }) => client.sessionId === session)
     const zxids = own.flatMap(({ client }) =>
-      client.heard('reply').map(({ reply: { xid, zxid } }) => (isProbeXid(xid) ? 0n : zxid)),
+      client.heard('reply').map(({ op, reply }) => (isProbeXid(reply.xid) ? 0n : placeOf(op, reply))),
     )
     return [this.spec.seenBy(session), ...zxids].reduce((one, other) => (one > other ? one : other))
   }

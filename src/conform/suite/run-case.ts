@@ -24,7 +24,7 @@ import { absentee } from './combinations/program.js'
 import { interleaved } from './interleaved.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
 import { earlyExpiry, expiryInPause, haveSurvived } from './oracle/ended-sessions.js'
-import { awaitExpiry, type ExpiryOptions } from './oracle/expiry.js'
+import { awaitExpiry, type ExpiryOptions, skipIfEndless } from './oracle/expiry.js'
 import { blameLeftEphemeral } from './oracle/left-ephemerals.js'
 import { OutputComparison } from './oracle/output-comparison.js'
 import { refill, untilReaped } from './oracle/reaping.js'
@@ -327,6 +327,7 @@ export class CaseRun {
       const ephemeral = this.spec.ephemeralOf(from.client.sessionId)
       return { from, ephemeral, asking, isFromEarlierLeader: this.beforeElection.includes(from) }
     })
+    for (const { from } of sessions) skipIfEndless(from.client.response!.timeOut)
     for (const { from } of sessions) from.isSilent = true
     this.spec.begin()
     for (const each of sessions) await awaitExpiry(each, this.options)
@@ -353,6 +354,7 @@ export class CaseRun {
 
   /** SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick. */
   private timeToExpire(timeOut: number): number {
+    skipIfEndless(timeOut)
     return timeOut + 1.5 * this.options.tickTime + expiryDelay
   }
 

@@ -2,6 +2,7 @@
 import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
 import { type Stage, stageOf } from './case-order.js'
+import { qualifyLateExpiries } from './oracle/ended-sessions.js'
 import { outagesAmong } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
 import type { Case } from './case.js'
@@ -144,7 +145,7 @@ export async function runSuite(
     const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
     onSpares = spares.slice(0, useful).map(runOnSpare)
     await Promise.all([runOnMain(visit), ...onSpares])
-    return { target, faults: [...faults, ...outagesAmong(results)], results }
+    return { target, faults: [...faults, ...outagesAmong(results)], results: qualifyLateExpiries(results) }
   }
 
   try {

@@ -7,7 +7,7 @@ import { fillFrame } from './fill-frame.js'
 import { interleaved } from './interleaved.js'
 import { DeviationError } from './oracle/deviation.js'
 import type { OverdueOptions } from './oracle/overdue.js'
-import { hasFailed, type ParallelSpec } from './oracle/parallel-spec.js'
+import { hasFailed, type ParallelSpec, placeOf } from './oracle/parallel-spec.js'
 import { closingTime } from './target/try-sessions.js'
 import { withLimit } from './with-limit.js'
 
@@ -110,7 +110,7 @@ function inServedOrder(requests: readonly SettledRequest[]): readonly SettledReq
     const { request, reply } = each
     // Sorts by zxid, then by 3 ranks: the write, failed writes (some targets give them the previous zxid), and reads.
     const rank = !isWriteRequest(request) ? 2n : reply !== undefined && hasFailed(reply) ? 1n : 0n
-    const own = 3n * (reply?.zxid ?? 0n) + rank
+    const own = 3n * placeOf(request.op, reply) + rank
     const place = own < earlier ? earlier : own
     reached.set(each.from, place)
     return { each, place }

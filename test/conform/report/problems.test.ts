@@ -98,7 +98,7 @@ test('a run that passes with waivers is not red, and its command is no headline'
 
 test('a long transcript shows its end, and all with --details', (t) => {
   const long = { ...deletion, transcript: Array.from({ length: 100 }, (_, at) => `line ${at}`) }
-  t.regex(report([long]).text, /20 earlier lines.*\n +line 20\n/)
+  t.regex(report([long]).text, /76 earlier lines.*\n +line 76\n/)
   t.regex(report([long], ['--details']).text, / line 0\n/)
 })
 

@@ -104,6 +104,8 @@ class Program {
       ...when(isRecovered, ...owners.map((client) => this.connect(client, serverOf(client), client))),
       ...when(hasAbsentee, `expire ${absentee}`),
       ...when(route.isLocal === true, this.connect('a', route.role)),
+      // The written cases of SESSION-44 test that the server closes the old connection.
+      ...when(route.movedFrom === 'the same server', 'a: disconnect'),
       ...when(route.movedFrom !== undefined, this.connect('a', route.role, 'a')),
       this.connect('b', route.role),
       ...when(

@@ -1,9 +1,30 @@
 /** Diagnoses sessions that expire too early or too late in a conformance case. It tests whether a session is alive by reconnecting to it. */
 import type { CaseClient } from '../case-client.js'
 import type { CaseClientsOptions } from '../case-clients.js'
+import { hasCommand } from '../case.js'
+import { findingsOf, joinFindings, ranToEnd, type Result } from '../result.js'
 import { DeviationError } from './deviation.js'
 import type { OverdueOptions } from './overdue.js'
 import { withLimit } from '../with-limit.js'
+
+const noExpiry = 'sessions of silent clients do not expire'
+export const someExpireLate = 'some silent sessions outlive their timeouts, though others expire'
+
+/** One case can't tell a late expiry from none. The other cases of its run can. */
+export function qualifyLateExpiries(results: readonly Result[]): readonly Result[] {
+  const isLate = ({ deviation }: Result) => deviation?.cause === noExpiry
+  const showsExpiry = (each: Result) => ranToEnd(each) && hasCommand(each.case, 'expire')
+  if (!results.flatMap(findingsOf).some(isLate) || !results.some(showsExpiry)) return results
+  const qualify = (each: Result): Result => {
+    if (!isLate(each)) return each
+    const found = each.deviation!
+    return {
+      ...each,
+      deviation: { ...found, cause: someExpireLate, symptoms: [found, ...(found.symptoms ?? [])] },
+    }
+  }
+  return results.map((each) => joinFindings(findingsOf(each).map(qualify)))
+}
 
 export const leftEphemeral = (why: string): DeviationError =>
   new DeviationError(
@@ -28,7 +49,7 @@ export async function lateExpiry(
     'never-expires',
     `the session of ${of.name} has not expired ${silence}`,
     [`it expires within a tick after its timeout of ${of.client.response!.timeOut} ms`],
-    'sessions of silent clients do not expire',
+    noExpiry,
   )
 }
 

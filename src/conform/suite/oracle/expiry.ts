@@ -5,6 +5,7 @@ import { maxExpiryDelay } from '../../../../spec/session/lease/lease-invariants.
 import type { CaseClient } from '../case-client.js'
 import type { CaseClientsOptions } from '../case-clients.js'
 import { unplaced } from '../case-paths.js'
+import { SkippedCase } from '../scripted-cases.js'
 import { DeviationError } from './deviation.js'
 import { keptDeadline, lateExpiry } from './ended-sessions.js'
 import { isOverdue, tolerance } from './overdue.js'
@@ -29,6 +30,13 @@ interface SilentSession {
 
 /** How much later than the rules demand a session may expire on a busy machine, in milliseconds. */
 const expiryTolerance = 2000
+
+const maxAwaitedTimeout = 600_000
+
+export function skipIfEndless(timeOut: number): void {
+  if (timeOut > maxAwaitedTimeout)
+    throw new SkippedCase(`the server grants a timeout of ${timeOut} ms, which is too long to wait for`)
+}
 
 /** Throws {@link DeviationError} if the session ends too early or too late. */
 export async function awaitExpiry(

@@ -6,7 +6,7 @@ import { formatOutput } from '../../../compare/traces/format-event.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { CaseClient } from '../case-client.js'
 import { Cversions } from './cversions.js'
-import type { DeviationError } from './deviation.js'
+import { DeviationError } from './deviation.js'
 import { isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
 import type { ParallelSpec } from './parallel-spec.js'
 import { blamePart } from './first-deviation.js'
@@ -40,7 +40,9 @@ export class OutputComparison {
       }
       if (!this.spec.isOpen(each.id)) await this.awaitEnd(each)
       else if (!mayBeBehind || expected.first(each.id) !== undefined) await each.receiveAll(newest)
-      this.compareInOrder(each, each.newOutputs())
+      // A server that closes before its reply to `closeSession` can drop the messages before that reply too.
+      if (this.spec.silentlyClosed.has(each.id)) this.compareBeforeCrash(each)
+      else this.compareInOrder(each, each.newOutputs())
       const unsaid = missingOutput(this.spec, each)
       if (unsaid !== undefined) throw unsaid
       expected.forget(each.id)
@@ -112,7 +114,10 @@ export class OutputComparison {
       return false
     if ([...from.requests.values()].reduce((sum, each) => sum + countWatches(each), 0) < 2) return false
     this.write(from, output)
-    details.note(unexpectedOutput(this.spec, from, output, head, []))
+    const { rule, code, message, allowed } = unexpectedOutput(this.spec, from, output, head, [])
+    details.note(
+      new DeviationError(rule, code, message, allowed, 'a client with several watches gets one event twice'),
+    )
     return true
   }
 

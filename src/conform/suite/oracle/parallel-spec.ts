@@ -72,6 +72,7 @@ export class ParallelSpec {
   /** The failed requests of the whole case. */
   readonly refused: ServedRequest[] = []
   readonly sessionEnds: SessionEnd[] = []
+  readonly silentlyClosed = new Set<ConnectionId>()
   private readonly driver: ServiceDriver
   /** The last zxid that each session's client has been shown, or has named in its handshake. */
   private readonly seen = new Map<bigint, Zxid>()
@@ -149,7 +150,7 @@ export class ParallelSpec {
     if (request.op === 'deleteContainer' && (reply === undefined || reply.err === ErrorCode.Unimplemented))
       return this.refuseByClosing(connection, xid, reply !== undefined)
     this.driver.step({ type: 'request', connection, xid, request, now: this.now() })
-    const { zxid = 0n } = reply ?? {}
+    const zxid = placeOf(request.op, reply)
     const { session } = this.state.connections.get(connection)!
     if (isToBeGlobal(this.state, { session }))
       this.driver.step({ type: 'makeGlobal', session, isUnnumbered: true, now: this.now() })
@@ -169,6 +170,7 @@ export class ParallelSpec {
 
   /** Applies a `closeSession` of a target that is known not to answer it. */
   closeSilently(connection: ConnectionId, xid: number): void {
+    this.silentlyClosed.add(connection)
     this.isSilent = true
     this.request(connection, xid, { op: 'closeSession' }, undefined)
     this.isSilent = false
@@ -351,6 +353,10 @@ export class ParallelSpec {
     return this.times.next()
   }
 }
+
+/** The zxid that places a reply among the writes, or 0. Replies to `auth` and `sasl` have no place, whatever they carry (SERVICE-30b). */
+export const placeOf = (op: Asked['op'] | undefined, reply: Reply | undefined): Zxid =>
+  reply === undefined || op === 'auth' || op === 'sasl' ? 0n : reply.zxid
 
 export const hasFailed = ({ err, result }: Reply): boolean =>
   err !== ErrorCode.Ok || (result?.op === 'multi' && result.results.some(({ op }) => op === 'error'))

@@ -26,13 +26,14 @@ function isInformative(field: DifferingField, due: ServiceOutput): boolean {
   const { path } = field
   switch (due.type) {
     case 'connected':
-      // Only a refusal has a timeout of 0.
-      return path === 'timeOut' ? Number(field.found) > 0 && Number(field.due) > 0 : path !== 'sessionId'
+      // Only a refusal has no positive timeout.
+      if (path === 'timeOut') return Number(field.found) > 0 === Number(field.due) > 0
+      return path !== 'sessionId' || due.response.timeOut === 0
     case 'notification':
       return path === 'zxid' || path === 'event.state'
     case 'reply': {
       const op = due.reply.result?.op
-      const isReport = op === 'sync' || op === 'whoAmI'
+      const isReport = op === 'sync' || op === 'whoAmI' || op === 'getACL'
       return path === 'zxid' || isZnodeDetail(field) || (isReport && path !== 'xid' && path !== 'err')
     }
     case 'closed':

@@ -25,7 +25,7 @@ import {
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { findFirstEdition, neededOptionalRequest } from './editions.js'
-import { KnownFailures } from './known-failures.js'
+import { canBeHidden, KnownFailures } from './known-failures.js'
 import { isLaterSkip, wasUnguarded } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 import { notReached, wayOf } from '../oracle/deviation.js'
@@ -195,7 +195,7 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
     return worse(`played in the baseline, and now only without ${lost}`)
   const failure = failureOf(result)
   if (failure === undefined)
-    return executed.every((each) => each.outcome === 'broken') && !hasRace(of)
+    return executed.every((each) => each.outcome === 'broken') && !hasRace(of) && !failures.every(canBeHidden)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
   // A step that the case no longer has can't be compared.
@@ -214,8 +214,21 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   if (hasFewerNeeds && failures.some((each) => wayOf(each) === wayOf(failure))) return known
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
+  const isBefore = ({ step = '' }: Failure) =>
+    (of.steps.find((each) => isSameText(step, formatStep(each)))?.line ?? 0) <= (failure.line ?? Infinity)
+  if (
+    executed.every((run) => failuresOf(run).some((each) => mayNotEndAgain(each, edition) && isBefore(each)))
+  )
+    return added('the baseline ended this case at an earlier failure')
   const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`
   return worse(`failed in another way in the baseline${step}: ${other.rule}: ${other.why}`)
+}
+
+/** Whether a failure has ended its case, although the same server can now get further. */
+function mayNotEndAgain(failure: Failure, edition: number): boolean {
+  const { rule, code = '' } = failure
+  if (canBeHidden(failure)) return code !== 'zxid-reused error'
+  return edition < 7 && (rule === 'SERVICE-53' || /^wrong-field (refused|getACL) /.test(code))
 }
 
 /** A failed case's deviation, with the step in which it occurred. */

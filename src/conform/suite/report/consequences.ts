@@ -1,5 +1,6 @@
 /** The known effects of failures on applications. An effect follows from the failure by necessity, or was observed with a library. */
 import { clauseOf } from '../oracle/clauses.js'
+import { someExpireLate } from '../oracle/ended-sessions.js'
 import type { Result } from '../result.js'
 
 interface Consequence {
@@ -26,6 +27,7 @@ export const findConsequence = (result: Result): string | undefined => consequen
 
 /** Failures without a known consequence come last. */
 export function rankByHarm(result: Result): number {
+  if (result.deviation!.cause === someExpireLate) return consequences.length
   const id = clauseOf(result)?.id
   const found = result.deviation!.code ?? ''
   const at = consequences.findIndex(({ clause, code }) => clause === id && (code?.test(found) ?? true))

@@ -1,8 +1,12 @@
-/** Matches a generated or racy case against all known failures in `baseline.ts`, because such a case can hit a known bug at any step. */
+/** Matches a failure that can move between cases, or between steps, against all known failures in `baseline.ts`. */
 import { hasRace } from '../case.js'
 import { earlierRulesOf } from '../earlier-rules.js'
 import type { Result } from '../result.js'
 import { type Failure, isSameWay } from './way-of-failing.js'
+
+/** The oracle knows only bounds for these zxids, so the write of a concurrent case can make a wrong one look right. */
+export const canBeHidden = ({ code = '' }: Pick<Failure, 'code'>): boolean =>
+  /^(zxid-reused|stale-read|stale-zxid)\b/.test(code)
 
 export class KnownFailures {
   private readonly failures: readonly Failure[]
@@ -12,10 +16,13 @@ export class KnownFailures {
     this.failures = [...distinct.values()]
   }
 
-  /** Whether the case is generated or racy, and its failure is known. @param isNew the case has no earlier result */
+  /** Whether the failure can move, and is known. @param isNew the case has no earlier result */
   explain(result: Result, isNew: boolean): boolean {
     const { case: of, deviation } = result
-    if (deviation === undefined || (of.isGenerated !== true && !hasRace(of))) return false
+    if (deviation === undefined) return false
+    // These probes report what the cases of earlier releases found.
+    const isSummary = /(session-bounds|zxid-offsets)\.ts$/.test(of.file)
+    if (of.isGenerated !== true && !hasRace(of) && !isSummary && !canBeHidden(deviation)) return false
     const renamed = earlierRulesOf(result).map((rule) => ({ ...deviation, rule }))
     // Different mistakes can have one symptom, so it counts only if the case has no repeatable failure to compare with.
     const symptoms = isNew || hasRace(of) ? [...(deviation.symptoms ?? []), ...renamed] : []

@@ -3,7 +3,7 @@ import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { type Cause, causesOf } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { classOf, rankOfClass } from '../oracle/clauses.js'
-import { errorsOf, statFieldOf } from '../oracle/deviation.js'
+import { type Deviation, errorsOf, statFieldOf } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
 import { failsRun, type Waivers } from '../verdict.js'
 
@@ -63,15 +63,24 @@ function buildProblem(standing: Standing, causes: readonly Cause[]): Problem {
 const isOfMulti = ({ example }: Cause): boolean =>
   example.deviation!.code?.startsWith('wrong-field multi') === true
 
+/** One record, or one way of sending notifications, is one problem, whichever fields and events show it. */
+function identifyOutput({ rule, code = '', cause }: Deviation): string | undefined {
+  if (code.startsWith('notification-') && /^WATCHER-6[123]$/.test(rule)) return 'missed changes'
+  if (code.startsWith('notification-unexpected')) return cause?.replace(/\bNode\w+/, '')
+  return /^wrong-field (refused|getACL|whoAmI) /.exec(code)?.[0]
+}
+
 /** A grouping key that is equal for the causes of one problem. A cause that stands alone is its own key. */
 function identify(cause: Cause, all: readonly Cause[]): string | Cause {
   const deviation = cause.example.deviation!
   if (/data (null ""|"" null)$/.test(deviation.code ?? '')) return 'null data'
   const errors = errorsOf(deviation)
-  if (errors === undefined) return statFieldOf(deviation) ?? cause
+  if (errors === undefined) return statFieldOf(deviation) ?? identifyOutput(deviation) ?? cause
   const wrong = `${errors.found} ${errors.due}`
+  // All operations validate an ACL, or a path, in the same way.
+  if (['InvalidACL', 'BadArguments'].includes(errors.due)) return errors.due
   // Forms of one operation share a key: getChildren2 counts as getChildren, and each kind of create as create.
-  if (!isOfMulti(cause)) return `${errors.op?.replace(/2$|(?<=^create)\w+/, '') ?? ''} ${wrong}`
+  if (!isOfMulti(cause)) return `${errors.op?.replace(/2$|(?<=^create|^multi)\w+/, '') ?? ''} ${wrong}`
   // The reply to a multi doesn't name a failed part's operation, but the spec has used that operation's rule.
   const explains = ({ rule, example }: Cause) => {
     const alone = errorsOf(example.deviation!)

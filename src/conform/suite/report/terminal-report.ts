@@ -29,7 +29,9 @@ const ruleLines = 6
 /** The number of cases, waivers or outages that a list names. */
 const namesShown = 3
 /** Generated programs have transcripts of thousands of lines. */
-const maxTranscriptLines = 80
+const maxTranscriptLines = 24
+/** A request can list thousands of paths. */
+const maxLineLength = 400
 const maxSkipLines = 5
 const maxRelated = 8
 
@@ -213,7 +215,9 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
     ...(isOne ? [] : [`  ${results.length} cases, for example ${name}`]),
     `  ${paint.faint(`${file}${line === undefined ? '' : `:${line}`}`)}`,
     ...(omitted === 0 ? [] : [`    … ${numbered(omitted, 'earlier line')} (--details shows them)`]),
-    ...example.transcript.slice(omitted).map((each) => `    ${each}`),
+    ...example.transcript
+      .slice(omitted)
+      .map((each) => `    ${showsDetails ? each : cutTo(each, maxLineLength)}`),
     `  found    ${why}`,
     ...(allowed.length > 0 ? [`  allowed  ${allowed.join('\n           ')}`] : []),
     `  rule     ${formatClause(example, paint)}`,
