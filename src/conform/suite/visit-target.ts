@@ -25,6 +25,7 @@ import { TargetServers } from './target/target-servers.js'
 import {
   causesByFeature,
   type OperationTrials,
+  tryOnMembers,
   tryOperations,
   type TryOptions,
 } from './target/try-operations.js'
@@ -157,7 +158,11 @@ class SuiteOnTarget {
     const wasLost = outages.lost !== undefined
     const harmful = allowsHarm(options) ? [] : outsideFeatures
     const untried = isFirstStage ? rarerFeatures : harmful
-    const tried = await this.unlessStopped(tryOperations(outages, { ...trial, untried }, earlier))
+    const onFirst = await this.unlessStopped(tryOperations(outages, { ...trial, untried }, earlier))
+    const tried = await this.unlessStopped(tryOnMembers(onFirst, clients, trial))
+    // A restart would undo the zxids that a member has taken by itself.
+    if (tried !== onFirst && options.control?.renew !== undefined)
+      await this.unlessStopped(parts.servers.renew())
     this.tried = tried
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers

@@ -45,3 +45,16 @@ test('a waiver without a code covers generated programs that fail like its case'
   t.deepEqual(codes('TREE-49 in "a case": known'), [0, 1, 1])
   t.deepEqual(codes('TREE-49 in "a case" as "known": known'), [1, 1, 1])
 })
+
+test('a wrong zxid that concurrent writes can hide may move to another case, unlike a new mistake', (t) => {
+  const [steps] = parseCases(`# ${name}\na: create /x\na: setData /x\na: delete /x\n`, 'own.txt')
+  const at = (line: number, code: string) => ({ ...sequential({ line, code }), case: steps! })
+  const other = (code: string) => fails(written.case.name, 'wrong', { code })
+  const args = baseline(t, [at(3, 'zxid-reused write'), passes(written.case.name)])
+  const accepted = [other('zxid-reused write'), at(2, 'zxid-reused write'), at(4, 'never reached')]
+  const refused = [other('zxid-reused error'), other('new'), at(2, 'new')]
+  t.deepEqual(
+    [...accepted, ...refused].map((each) => report([each], args).code),
+    [0, 0, 0, 1, 1, 1],
+  )
+})

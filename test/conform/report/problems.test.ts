@@ -112,3 +112,17 @@ test('every report lists an outage, but only the terminal names a destructive ca
   t.regex(top, /<li>ensemble: the server went down; it served again/)
   t.regex(report([], ['--json'], more).text, /went down",\s+"isPermanent": false,\s+"cases": \[\]/)
 })
+
+test('one record, one validation or one way of notifying is one problem', (t) => {
+  const results = [
+    failure('TREE-75', 'wrong-field getACL acl.N.perms'),
+    failure('TREE-75', 'wrong-field getACL acl.N.id.id'),
+    failure('TREE-34', 'wrong-error create Ok InvalidACL'),
+    failure('TREE-61', 'wrong-error setACL NoNode InvalidACL'),
+    failure('WATCHER-62', 'notification-missing NodeCreated'),
+    failure('WATCHER-63', 'notification-unexpected NodeDeleted'),
+    failure('SERVICE-47', 'notification-unexpected NodeCreated'),
+    failure('SERVICE-47', 'notification-unexpected NodeDataChanged'),
+  ]
+  t.is(rulesByProblem(...results).length, 4)
+})

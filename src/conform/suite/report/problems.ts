@@ -6,6 +6,7 @@ import { classOf, rankOfClass } from '../oracle/clauses.js'
 import { type Deviation, errorsOf, statFieldOf } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
 import { failsRun, type Waivers } from '../verdict.js'
+import { outlineOf } from './way-of-failing.js'
 
 /** Only the first fails a run. `tolerated` is a deviation from a SHOULD. */
 const standings = ['failing', 'tolerated', 'known', 'waived'] as const
@@ -74,11 +75,12 @@ function identifyOutput({ rule, code = '', cause }: Deviation): string | undefin
 function identify(cause: Cause, all: readonly Cause[]): string | Cause {
   const deviation = cause.example.deviation!
   if (/data (null ""|"" null)$/.test(deviation.code ?? '')) return 'null data'
+  if (deviation.code?.startsWith('cannot-start') === true) return outlineOf(deviation.why)
   const errors = errorsOf(deviation)
   if (errors === undefined) return statFieldOf(deviation) ?? identifyOutput(deviation) ?? cause
   const wrong = `${errors.found} ${errors.due}`
-  // All operations validate an ACL, or a path, in the same way.
-  if (['InvalidACL', 'BadArguments'].includes(errors.due)) return errors.due
+  // All operations validate an ACL, a path or a record in the same way.
+  if (['InvalidACL', 'BadArguments', 'MarshallingError'].includes(errors.due)) return errors.due
   // Forms of one operation share a key: getChildren2 counts as getChildren, and each kind of create as create.
   if (!isOfMulti(cause)) return `${errors.op?.replace(/2$|(?<=^create|^multi)\w+/, '') ?? ''} ${wrong}`
   // The reply to a multi doesn't name a failed part's operation, but the spec has used that operation's rule.

@@ -39,6 +39,7 @@ const substitutes: Partial<Record<Feature, Substitute>> = {
     subject: /getAllChildrenNumber|TREE-76/,
     rewrite: replacing('getAllChildrenNumber'),
   },
+  getACL: { subject: /getACL/, suits: never, rewrite: replacing('getACL') },
   whoAmI: { subject: /whoAmI/, suits: never, rewrite: replacing('whoAmI') },
   removeWatches: {
     subject: /(check|remove)Watches/,

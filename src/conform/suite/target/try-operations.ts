@@ -21,6 +21,9 @@ import { type Address, type Feature, features } from './target.js'
 import { withLimit } from '../with-limit.js'
 import type { Failure } from './target-servers.js'
 import { codeOf } from '../oracle/failure-code.js'
+import type { Client } from '../../../client/recording-client.js'
+import { featuresOfRequest } from './features-of.js'
+import { findLocalZxids } from './local-zxids.js'
 import { failedProbe } from './failed-probe.js'
 import { tryResumption } from './try-sessions.js'
 import { sampleRequest } from '../../../compare/scenario/sample-request.js'
@@ -167,6 +170,36 @@ export async function tryOperations(
   return { missing, faults, replies, failures }
 }
 
+/** Makes the reads faulty that take a zxid on one member only, so that no case sends them. @param clients one for each member */
+export async function tryOnMembers(
+  tried: OperationTrials,
+  clients: readonly Client[],
+  { root, replyTimeout }: Pick<TryOptions, 'root' | 'replyTimeout'>,
+): Promise<OperationTrials> {
+  if (
+    clients.length === 1 ||
+    !tried.replies.has('exists') ||
+    tried.faults.has('create') ||
+    tried.missing.has('sequential')
+  )
+    return tried
+  const found = await findLocalZxids(clients, root, listAnsweredReads(tried, root), replyTimeout).catch(
+    noAnswerOf,
+  )
+  if (found instanceof NoAnswer || found.length === 0) return tried
+  const [replies, failures] = [new Map(tried.replies), new Map(tried.failures)]
+  for (const read of found) {
+    const feature = featuresOfRequest(read)[0]!
+    const why = `after ${read.op} on one member, that member shows a greater czxid for a new znode than the others`
+    replies.delete(feature)
+    failures.set(
+      feature,
+      new NoAnswer('SERVICE-20', 'local-zxid', why, { problem: "members' zxids diverge after" }),
+    )
+  }
+  return { ...tried, replies, failures, faults: new Map([...tried.faults, ...faultsOf(failures, false)]) }
+}
+
 /** Whether the server has a SASL mechanism. `sasl` then counts as missing, since its cases have no credentials. */
 const isByMechanism = (feature: Feature, { err, result }: Reply): boolean =>
   feature === 'sasl' && (err !== ErrorCode.Ok || (result?.op === 'sasl' && result.token !== null))
@@ -222,7 +255,9 @@ function refusalOf(error: unknown): NoAnswer {
 /** A faulty operation as the result of a case. */
 function faultOf(feature: Feature, { rule, code, message }: NoAnswer, cause: string): Result {
   const [op = ''] = features[feature].split(', ')
-  const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
+  const allowed = [
+    `${code === 'local-zxid' ? 'the same zxids on all members' : 'a reply'} (--without ${feature} skips the cases that need it)`,
+  ]
   return failedProbe(`${op} is answered`, 'try-operations', { rule, code, why: message, allowed, cause }, [
     `> a: ${op}`,
   ])
