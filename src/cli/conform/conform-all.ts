@@ -19,7 +19,7 @@ import { runUntilBroken, shippedScenarios } from '../conform-peer/conform-real.j
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
-import { combinationsFor, type ConformArguments, selectByClass, selected } from './conform-arguments.js'
+import { combinationsFor, type ConformArguments, selected } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
 import { failurePrinter, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
@@ -115,10 +115,7 @@ function planSuites(
   const [alone, inEnsemble] = [combinationsFor(parsed.flags, 1), combinationsFor(parsed.flags, ensembleSize)]
   const ofClients = [...cases, ...alone, ...inEnsemble]
   const ofPeers = [...allPeerCases, ...scenarios]
-  const ofClass = [
-    ...selectByClass(ofClients, parsed.flags),
-    ...(parsed.flags.class === undefined ? ofPeers : []),
-  ]
+  const ofClass = [...ofClients, ...(parsed.flags.class === undefined ? ofPeers : [])]
   const chosen = new Set(selected(ofClass, parsed.flags))
   const isChosen = (each: Case | (typeof allPeerCases | typeof scenarios)[number]) => chosen.has(each)
   const stopIfAborted = (): void => {

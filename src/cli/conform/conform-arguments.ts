@@ -6,7 +6,6 @@ import { passesConfig } from '../../conform/io/launched-target.js'
 import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
 import { nameIncludes, selectsCombinations } from '../../conform/suite/earlier-titles.js'
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
-import { classOfCase } from '../../conform/suite/case-class.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
@@ -43,9 +42,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ['core'],
       { expected: 'core, or no --level for all cases' },
     ),
-    class: flag.choice('essential', 'run only the cases of what applications rely on, without combinations', [
-      'essential',
-    ]),
+    class: flag.choice('essential', 'fail only for what applications rely on', ['essential']),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
     except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
     case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
@@ -217,13 +214,9 @@ function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cas
   const { case: file, level } = flags
   const builtIn = readCases()
   const all = file === undefined ? [...builtIn, ...combinationsFor(flags, servers)] : ownCases(file)
-  const ofClass = selectByClass(all, flags)
-  const cases = selected(level === undefined ? ofClass : ofClass.filter(isCore), flags)
+  const cases = selected(level === undefined ? all : all.filter(isCore), flags)
   return { cases, unselected: builtIn.filter((each) => !cases.includes(each)) }
 }
-
-export const selectByClass = (all: readonly Case[], flags: Flags): readonly Case[] =>
-  flags.class === undefined ? all : all.filter((each) => classOfCase(each) === 'Essential')
 
 export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
   isEnsemble: servers > 1,
@@ -233,8 +226,7 @@ export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
 /** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
 export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
   const { only, level, compare } = flags
-  const isWanted =
-    (level ?? flags.class ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
+  const isWanted = (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
   return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 

@@ -1,5 +1,6 @@
 /** `zoospec conform`: reports which rules a server violates. */
 import { Console } from 'node:console'
+import { passesConfig } from '../../conform/io/launched-target.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { classOfCase } from '../../conform/suite/case-class.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
@@ -7,7 +8,7 @@ import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
-import { type Address, nameOf } from '../../conform/suite/target/target.js'
+import { type Address, nameOf, type SpareTarget } from '../../conform/suite/target/target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
@@ -82,7 +83,8 @@ async function report(
     parsed,
     baseline,
     output,
-    (listeners) => runOnTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }),
+    (listeners) =>
+      runOnTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }, planSpares(parsed)),
   )
   progress(output, '')
   if (isPartial) output.aside.write('interrupted: the report covers the cases played so far\n')
@@ -96,7 +98,7 @@ async function report(
       args: parsed.args,
       unselected: describeUnselected(
         parsed.unselected.map((each) => classOfCase(each)),
-        flags,
+        { ...flags, class: undefined }, // it leaves out only suites of --all
       ),
       without: flags.without,
       isOfEssential: flags.class !== undefined,
@@ -112,6 +114,15 @@ async function report(
     flags,
     output,
   )
+}
+
+/** The cases of an ensemble mostly wait for elections and timeouts, so two more ensembles share them, as with `--all`. */
+function planSpares(parsed: ConformArguments): readonly SpareTarget[] {
+  const { launch, class: name } = parsed.flags
+  if (name === undefined || launch === undefined || parsed.servers === 1 || !passesConfig(launch)) return []
+  const spare: SpareTarget = (work) =>
+    withLaunched(parsed, launch, undefined, ({ addresses, options }) => work(addresses, options.control!))
+  return [spare, spare]
 }
 
 /** Prints the differences between two servers. The exit code is 1 if there are any. */

@@ -8,7 +8,7 @@ import { levelOf } from '../../conform/suite/oracle/clauses.js'
 import { outagesAmong } from '../../conform/suite/outage-results.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
-import type { Result } from '../../conform/suite/result.js'
+import { findingsOf, type Result } from '../../conform/suite/result.js'
 import { runSuite } from '../../conform/suite/run-suite.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
 import { tripleRounds } from '../../conform/suite/combinations/combination-cases.js'
@@ -119,8 +119,12 @@ export async function runOnTarget(
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const failures = known.results.filter(({ outcome }) => outcome === 'broken')
     const isKnown = (program: Result) => {
-      const result = compared({ ...validating, waivers, results: [...failures, program] }).at(-1)!
+      const isOfEssential = parsed.flags.class !== undefined
+      const result = compared({ ...validating, waivers, isOfEssential, results: [...failures, program] }).at(
+        -1,
+      )!
       return (
+        findingsOf(result).every(({ isOutsideClass }) => isOutsideClass) ||
         result.baseline?.standing === 'known' ||
         waiverOf(result, waivers, violatedRules(result)) !== undefined
       )
@@ -159,15 +163,20 @@ export async function runOnTarget(
 /** Prints failed cases to the standard error output as they occur, one line for each cause. With `--json` it prints nothing. */
 export function failurePrinter(
   output: Output,
-  flags: ReportFlags,
+  flags: ReportFlags & { readonly class?: string | undefined },
   run: Pick<Run, 'suite' | 'waivers' | 'baseline'>,
 ): (result: Result) => void {
   const printed = new Set<string>()
   return (ended) => {
     if (flags.json || ended.deviation === undefined) return
-    const result = compared({ ...run, results: [ended] })[0]!
+    const result = compared({ ...run, isOfEssential: flags.class !== undefined, results: [ended] })[0]!
     const { case: of, deviation } = result
-    if (deviation === undefined || excuseOf(result, run.waivers) !== undefined) return
+    if (
+      deviation === undefined ||
+      result.isOutsideClass === true ||
+      excuseOf(result, run.waivers) !== undefined
+    )
+      return
     const cause = symptomOf(deviation)
     if (printed.has(cause)) return
     printed.add(cause)

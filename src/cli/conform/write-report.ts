@@ -1,4 +1,5 @@
 /** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
+import { hidesEssential, markOtherClasses } from '../../conform/suite/essential-run.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { findStatuses } from '../../conform/suite/report/case-counts.js'
 import { scoreClasses } from '../../conform/suite/report/class-scores.js'
@@ -13,7 +14,7 @@ import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
 import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
-import type { Result, Suite } from '../../conform/suite/result.js'
+import { findingsOf, type Result, type Suite } from '../../conform/suite/result.js'
 import { isWorse, shareWaivers, verdictOf, withGravestFirst } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
 import { writeOrReport } from '../arguments/output-files.js'
@@ -59,7 +60,7 @@ export interface Run extends Pick<
   /** The suite of all results; undefined if each names its own. */
   readonly suite?: Suite
   readonly baseline?: Baseline | undefined
-  /** Whether the user asks if the server is Essential. It isn't without its features. */
+  /** Whether the user asks if the server is Essential. It isn't without its features, and other classes don't count. */
   readonly isOfEssential?: boolean
 }
 
@@ -72,18 +73,25 @@ function findRequiredFeatures({ isOfEssential, baseline, without = [], results }
 }
 
 /** The results with their suite, and their standing against the baseline. */
-export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline'>): readonly Result[] {
-  const { suite, baseline, waivers } = run
+export function compared(
+  run: Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline' | 'isOfEssential'>,
+): readonly Result[] {
+  const { suite, baseline, waivers, isOfEssential = false } = run
   const inSuite = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
-  const results = shareWaivers(inSuite, waivers)
-  return (baseline?.compare(results, waivers) ?? results).map((each) => withGravestFirst(each, waivers))
+  const results = shareWaivers(isOfEssential ? inSuite.map(markOtherClasses) : inSuite, waivers)
+  return (baseline?.compare(results, waivers, isOfEssential) ?? results).map((each) =>
+    withGravestFirst(each, waivers),
+  )
 }
 
 export function validateRun(run: Run): Report {
   const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
   const cases = compared(run)
   const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
-  const isIncomplete = isPartial || (variant !== undefined && isUnexercised(variant))
+  const isIncomplete =
+    isPartial ||
+    (variant !== undefined && isUnexercised(variant)) ||
+    cases.flatMap(findingsOf).some((each) => hidesEssential(each, waivers))
   const requiredFeatures = findRequiredFeatures(run)
   let verdict: Report['verdict'] =
     requiredFeatures.length > 0 ? 'not conformant' : verdictOf(results, waivers)

@@ -6,7 +6,7 @@ import { hasOddInput } from './case-order.js'
 import type { Case, Step } from './case.js'
 import type { Suite } from './result.js'
 import { featuresOf } from './target/features-of.js'
-import type { Feature } from './target/target.js'
+import { type Feature, features } from './target/target.js'
 
 const parsed = new Map<string, readonly Clause[]>()
 
@@ -43,18 +43,32 @@ const exactFeatures: Partial<Record<Feature, string>> = {
 export const rulesOfExactFeatures = (each: Case): readonly string[] =>
   [...featuresOf(each)].flatMap((feature) => exactFeatures[feature] ?? [])
 
+/** Undefined if the class Essential requires the operation. */
+export const findRuleOfExactOperation = (op: string | undefined): string | undefined =>
+  Object.entries(exactFeatures).find(([feature]) => features[feature as Feature] === op)?.[1]
+
 /** The cases that were written for an Exact clause of an otherwise Essential rule, by their titles. */
 export const exactTitles: Readonly<Record<string, RegExp>> = {
   'ACL-40b': /: duplicate entries are/,
   'ACL-43b': /: an IPv6 address has eight groups/,
   'ACL-43c': /: (leading zeros change nothing|an address has only decimal)/,
+  'ACL-61b':
+    /: (an ACL|a new permission) applies (from the next request|to requests that are sent right after)/,
+  'SERVICE-22c': /: (a deletion sees that a pending closeSession|a znode can be deleted when its last child)/,
   'SESSION-16b': /: the password of a new session is ignored/,
   'SESSION-25b': /: auth requests alone/,
+  'SESSION-26b': /: the timeout of the last handshake counts/,
+  'SESSION-31d': /: a server that was paused ends no session/,
+  'SESSION-42b':
+    /: (a refusal consists|a wrong password is refused in the same|a null password|the refusal of an old)/,
   'SESSION-44b': /: after a wrong password, the session loses/,
   'SESSION-62b': /: a client is notified of its own deleted ephemerals/,
   'WATCHER-50b': /: an undefined type is refused/,
+  'WATCHER-52b': /WATCHER-52: (checkWatches (fails|checks|doesn't)|a watch that has fired|a renewed session)/,
   'WATCHER-60b': /: missed changes are reported in the order/,
   'WATCHER-65b': /each list/,
+  'WIRE-22b': /: an old client, whose handshake/,
+  'WIRE-32b': /: (a ping with another xid|xids are returned, even)/,
 }
 
 export const exactClauseOf = ({ name }: Case): string | undefined =>

@@ -7,7 +7,6 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ConnectRequest, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
-import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../client/recording-client.js'
 import type { ConnectCommand } from './case.js'
 import type { Role } from './target/target.js'
@@ -18,6 +17,12 @@ import { type ParallelSpec, placeOf } from './oracle/parallel-spec.js'
 import { SkippedCase } from './scripted-cases.js'
 import { withLimit } from './with-limit.js'
 import { codeOf } from './oracle/failure-code.js'
+import {
+  type Credentials,
+  deriveUnknownSession,
+  deriveWrongPassword,
+  noSession,
+} from './wrong-credentials.js'
 
 export interface CaseClientsOptions {
   /** Connects to a server, by its number in the case, from 1. */
@@ -41,13 +46,14 @@ export interface CaseClientsOptions {
 export class CaseClients {
   /** One for each connection, in the order of their creation. */
   readonly all: CaseClient[] = []
-  /** The closed handshakes whose cause the suite couldn't observe. */
+  /** What the suite couldn't observe, such as the cause of a closed handshake. */
   readonly unchecked: string[] = []
   private connections = 0
   /** The sessions that {@link noteLateSessions} has found, and whether a client could notice their end. */
   private readonly late = new Map<bigint, boolean>()
   /** Sessions by the client that created them. */
-  private readonly sessions = new Map<string, { readonly id: bigint; readonly passwd: Uint8Array }>()
+  private readonly sessions = new Map<string, Credentials>()
+  private wrongPasswords = 0
 
   constructor(
     private readonly spec: ParallelSpec,
@@ -142,14 +148,15 @@ export class CaseClients {
     server = 1,
     ...wanted
   }: ConnectCommand): Promise<() => Promise<void>> {
-    const asked = session === undefined ? undefined : (this.sessions.get(session) ?? unknownSession)
+    const asked = session === undefined ? undefined : this.findSession(session)
+    const { id: sessionId, passwd } = asked ?? noSession
     const hello: ConnectRequest = {
       protocolVersion: 0,
       // `seen` is an offset from the newest zxid. With 0, the client sends the last zxid that it has really seen.
       lastZxidSeen: wanted.seen === 0n ? this.seenBy(asked?.id) : this.spec.zxid + wanted.seen,
       timeOut: wanted.timeOut,
-      sessionId: asked?.id ?? 0n,
-      passwd: asked === undefined || wanted.wrongPassword ? new Uint8Array(16) : asked.passwd,
+      sessionId,
+      passwd: wanted.wrongPassword ? deriveWrongPassword(passwd, this.wrongPasswords++) : passwd,
       readOnly: false,
     }
     if (this.late.has(hello.sessionId)) this.late.set(hello.sessionId, true)
@@ -166,10 +173,24 @@ export class CaseClients {
     const left = earlier.find((each) => !each.isIgnored && each.server !== server)
     return async () => {
       this.spec.connect(made.id, hello, response, left?.id)
+      if (isWelcome && wanted.wrongPassword && wanted.seen === 0n && !this.spec.isOpen(made.id))
+        throw new DeviationError(
+          'SERVICE-52',
+          'stays-open',
+          `${name} resumes a session with the password ${hex(hello.passwd)} instead of ${hex(passwd)}`,
+          ['a refusal'],
+          'a wrong password resumes a session',
+        )
       if (isWelcome && left !== undefined) left.isIgnored = true
       // SESSION-44: a server closes the session's other connection.
       for (const each of earlier) if (each.isIgnored && each.server === server) await each.end(['SERVICE-53'])
     }
+  }
+
+  /** The name of a client without a session stands for a session that doesn't exist. */
+  private findSession(name: string): Credentials {
+    const [first = noSession] = this.sessions.values()
+    return this.sessions.get(name) ?? deriveUnknownSession(first)
   }
 
   /** The last write that a session's client has seen, without pings. The spec may not have processed the latest replies yet. */
@@ -264,6 +285,8 @@ export class CaseClients {
 const mayHaveExpired = ({ isIgnored, isSilent, silence, client }: CaseClient): boolean =>
   isIgnored && !isSilent && silence >= client.response!.timeOut
 
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
+
 export const lacksRole = (role: Role): string => `no server answers srvr with "Mode: ${role}"`
 
 /** The number of concurrent handshakes. A listening socket may have a backlog of only 50. */
@@ -280,4 +303,3 @@ export const newSession: Omit<ConnectCommand, 'client'> = {
   readOnly: false,
   seen: 0n,
 }
-const unknownSession = { id: 0x7777n, passwd: passwordOf(0x7777n) }

@@ -228,7 +228,8 @@ export class CaseRound {
       causeSnapshots: async () => {
         await servers.areCommitting()
         const { zxid } = await askWithin(servers.clientOn(1)!, probe, replyTimeout)
-        await causeSnapshots(this.runOptions.folders(), zxid, this.runOptions.catchUp)
+        if (!(await causeSnapshots(this.runOptions.folders(), zxid, this.runOptions.catchUp)))
+          this.clients.unchecked.push('whether the server took a snapshot')
       },
       isEnsemble: addresses.length > 1,
       canResume: !target.missing.has('resumption') && !target.faulty.has('resumption'),

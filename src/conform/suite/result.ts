@@ -16,6 +16,8 @@ export interface Result {
   readonly withheld?: Deviation
   /** The reason of another case's waiver, if this generated program has failed like that case. */
   readonly sharedWaiver?: string
+  /** @internal The run tests one class, and this failure violates another. It doesn't fail the run. */
+  readonly isOutsideClass?: true
   /** @internal The failure of a server that was lost while this skipped case ran beside others. */
   readonly outage?: Result
   /** Why it was skipped. */

@@ -369,12 +369,16 @@ export class CaseRun {
   private async race({ client, reader, path }: Extract<CaseCommand, { type: 'racing' }>): Promise<void> {
     for (const each of [client, reader])
       if (this.clients.latest(each) === undefined) await this.clients.connect({ ...newSession, client: each })
-    await raceSync(
-      placed(path, this.options.root),
-      this.clients.latest(client)!,
-      this.clients.latest(reader)!,
-      this.options.maxBuffer,
-    )
+    const { root, maxBuffer, serverWith } = this.options
+    const reading = this.clients.latest(reader)!
+    try {
+      await raceSync(placed(path, root), this.clients.latest(client)!, reading, maxBuffer)
+    } catch (error) {
+      const isStale = error instanceof DeviationError && error.code === 'stale-after-sync'
+      if (!isStale || (await serverWith('leader')) !== reading.server) throw error
+      // SERVICE-33c is only Exact, so the case continues with the followers.
+      this.spec.details.note(error)
+    }
   }
 
   private async reap(path: string): Promise<void> {

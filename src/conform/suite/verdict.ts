@@ -121,7 +121,8 @@ export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): 
   })
 }
 
-export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'
+export const isWorse = ({ baseline, isOutsideClass }: Result): boolean =>
+  baseline?.standing === 'worse' && isOutsideClass !== true
 
 /** Whether a result violates a MUST, and neither a waiver nor a failure in the baseline accepts that. */
 export const isUnaccepted = (result: Result, waivers: Waivers): boolean =>
@@ -129,7 +130,7 @@ export const isUnaccepted = (result: Result, waivers: Waivers): boolean =>
 
 /** A check that the baseline's release lacked doesn't fail the run. It still counts for the verdict of its class. */
 export const isViolation = (result: Result, waivers: Waivers): boolean =>
-  result.baseline?.standing !== 'added' && isUnaccepted(result, waivers)
+  result.baseline?.standing !== 'added' && result.isOutsideClass !== true && isUnaccepted(result, waivers)
 
 /** Whether this result alone makes the exit code 1. */
 export const failsRun = (result: Result, waivers: Waivers): boolean =>
@@ -146,7 +147,10 @@ export function withGravestFirst(result: Result, waivers: Waivers): Result {
 export function verdictOf(results: readonly Result[], waivers: Waivers = new Map()): Verdict {
   if (results.flatMap(findingsOf).some((result) => isViolation(result, waivers))) return 'not conformant'
   const has = (outcome: Result['outcome']) => results.some((each) => each.outcome === outcome)
-  if (has('kept')) return has('broken') ? 'conformant with deviations' : 'conformant'
+  const deviates = results
+    .flatMap(findingsOf)
+    .some((each) => each.outcome === 'broken' && each.isOutsideClass !== true)
+  if (has('kept')) return deviates ? 'conformant with deviations' : 'conformant'
   const isPrevented = !results.some(ranToEnd) && results.some(({ why }) => why?.startsWith(notReached('')))
   return has('broken') && !isPrevented ? 'only accepted failures' : 'incomplete'
 }

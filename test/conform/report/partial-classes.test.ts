@@ -43,7 +43,11 @@ test('each flag that selects cases leaves Essential incomplete, and the run conf
 
 onPosix(test)('a selection of --all, and a shard, leave their class incomplete', async (t) => {
   const { text } = await runConform(...launch, '--all', '--class', 'essential', '--only', 'TREE-49', '--json')
-  t.like(parseClasses(text), [{ verdict: 'incomplete' }, { verdict: 'not tested' }])
+  t.like(parseClasses(text), [
+    { verdict: 'incomplete' },
+    { verdict: 'incomplete' },
+    { verdict: 'not tested' },
+  ])
   const output = kept()
   await conformPeerWith([...launch, '--shard', '1/200', '--report', temporaryFolder(t), '--json'], output)
   t.like(parseClasses(output.text())[2], { verdict: 'incomplete', missing: [{ remedy: 'omit --shard' }] })
@@ -61,7 +65,7 @@ test('the row of a running server names restarts, the ensemble and reaping, on t
   for (const each of [text, page]) {
     const [row = ''] =
       /Essential +incomplete +\d+ +0 +\d+ +what applications rely on.*?Exact/s.exec(each) ?? []
-    t.regex(row, /missing an ensemble \(\d+ cases\): use --launch .* --all/)
+    t.regex(row, /missing an ensemble \(\d+ cases\): use --launch .* --servers 3/)
     t.regex(row, /missing restarts, .*reaping.*: use --launch \S+ \{config\}\S+ *$/m)
   }
 })

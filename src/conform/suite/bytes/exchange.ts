@@ -1,4 +1,5 @@
 /** The type of a wire-format test (an "exchange"): raw bytes to send, and patterns for the expected response. `run-exchange.ts` runs it. */
+import type { Credentials } from '../wrong-credentials.js'
 
 export interface Reply {
   readonly xid: number
@@ -14,6 +15,8 @@ export interface Exchange {
   readonly title: string
   /** The first bytes, a new client's handshake by default. */
   readonly hello?: Buffer
+  /** Instead of `hello`: derives the first bytes from a session that another connection has just opened. */
+  readonly helloAfter?: (session: Credentials) => Buffer
   /** The expected response to the handshake in digits; null if there must be none. */
   readonly welcome?: string | null
   /** Frames sent after the handshake. */

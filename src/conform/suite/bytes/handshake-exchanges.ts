@@ -1,12 +1,10 @@
 /** Wire-format tests of `zoospec conform` for handshakes and four-letter words: raw bytes to send, and the expected response. */
-import { passwordOf } from '../../../../spec/session/password.js'
+import { deriveUnknownSession, deriveWrongPassword } from '../wrong-credentials.js'
 import { any, ask, buffer, frame, hello, hex, int, long, no } from './by-hand.js'
 import type { Exchanges } from './exchange.js'
 
 /** Version, timeout, id and password of a refusal: zeros. */
 const refusal = hex(int(0), int(0), long(0n), buffer(new Uint8Array(16)))
-/** Ids of sessions that don't exist. Each is used once, because a handshake closes the session's other connection (SESSION-44). */
-const unusedSession = (number: number): bigint => 0x7700n + BigInt(number)
 const nothing = { closes: true, welcome: null }
 
 export const handshakeExchanges: Exchanges = () => [
@@ -55,14 +53,14 @@ export const handshakeExchanges: Exchanges = () => [
   {
     rule: 'SESSION-42, WIRE-25',
     title: 'a refusal consists of zeros, and closes the connection',
-    hello: hello({ id: unusedSession(1), passwd: passwordOf(unusedSession(1)) }),
+    helloAfter: (session) => hello(deriveUnknownSession(session)),
     welcome: `${refusal}(00)?`,
     closes: true,
   },
   {
     rule: 'SESSION-41, WIRE-25',
     title: 'a wrong password is refused in the same way',
-    hello: hello({ id: unusedSession(2) }),
+    helloAfter: ({ id, passwd }) => hello({ id, passwd: deriveWrongPassword(passwd) }),
     welcome: `${refusal}(00)?`,
     closes: true,
   },
@@ -78,7 +76,7 @@ export const handshakeExchanges: Exchanges = () => [
   {
     rule: 'SESSION-42, WIRE-22',
     title: 'the refusal of an old client has no readOnly byte',
-    hello: hello({ id: unusedSession(3), old: true }),
+    helloAfter: (session) => hello({ ...deriveUnknownSession(session), old: true }),
     welcome: refusal,
     closes: true,
   },
@@ -86,7 +84,7 @@ export const handshakeExchanges: Exchanges = () => [
     rule: 'SESSION-41',
     title: 'a null password is wrong',
     source: 'apache/zookeeper#353',
-    hello: hello({ id: unusedSession(4), passwd: null }),
+    helloAfter: ({ id }) => hello({ id, passwd: null }),
     welcome: `${refusal}(00)?`,
     closes: true,
   },

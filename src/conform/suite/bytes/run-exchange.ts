@@ -13,7 +13,7 @@ import { framesOf } from '../target/features-of.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,
-  type JuteReader,
+  JuteReader,
   readConnectResponse,
   readResult,
   unreadField,
@@ -51,6 +51,8 @@ interface ExchangeOutcome {
   /** What is wrong and what was expected; undefined if the response is correct. */
   readonly wrong: ExchangeMismatch | undefined
   readonly transcript: readonly string[]
+  /** The first frame of a correct response. */
+  readonly welcome?: Buffer | undefined
 }
 
 interface BytesOptions {
@@ -87,6 +89,18 @@ export async function runExchange(
   asked: Exchange,
   replyTimeout: number,
 ): Promise<ExchangeOutcome> {
+  const { helloAfter, ...rest } = asked
+  if (helloAfter !== undefined) {
+    const opened = await compareExchange(address, { rule: asked.rule, title: asked.title }, replyTimeout)
+    if (opened.welcome === undefined) return opened
+    const { sessionId: id, passwd } = readConnectResponse(new JuteReader(opened.welcome))
+    const { wrong, transcript } = await runExchange(
+      address,
+      { ...rest, hello: helloAfter({ id, passwd }) },
+      replyTimeout,
+    )
+    return { wrong, transcript: [...opened.transcript, ...transcript] }
+  }
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
   const first =
     asked.before && (await compareExchange(address, { rule, title, ...asked.before }, replyTimeout))
@@ -200,7 +214,7 @@ async function compareExchange(
   // `asked.zxids` has the expected increment from each reply's zxid to the next.
   const zxids = frames.slice(1).map((each) => headerOf(each).zxid)
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
-  if (isCounted) return { wrong: undefined, transcript }
+  if (isCounted) return { wrong: undefined, transcript, welcome: frames[0] }
   // Writes of other clients can only increase a step.
   const isUnclear = asked.zxids!.every((more, at) => zxids[at + 1]! - zxids[at]! >= more)
   const allowed = [`increments of ${asked.zxids!.join(', ')}`]

@@ -9,6 +9,7 @@ import {
 import {
   clausesOf,
   exactClauseOf,
+  findRuleOfExactOperation,
   hasEmptyAcl,
   isBeyondEssential,
   mainClause,
@@ -65,7 +66,16 @@ export const testedClauses: Readonly<Record<string, ViolationTest>> = {
   'TREE-73b': hasCode(/^wrong-field \S+ \S*data null ""$/),
   // The oracle accepts any first password, so a wrong one has changed. Its formula (SESSION-14) concerns only members.
   'SESSION-18': hasCode(/^wrong-field connected passwd/),
-  'SESSION-42b': hasCode(/^wrong-field refused passwd/),
+  // These two are Essential even in the cases of a handshake's Exact bytes.
+  'SESSION-41': byCode('SESSION-41', 'wrong-field refused timeOut'),
+  'WIRE-22a': byCode('WIRE-22', 'unanswered', 'closed-without-reply'),
+  'SESSION-42b': hasCode(/^wrong-field refused (passwd|protocolVersion|readOnly)/),
+  'SESSION-31d': hasCode(/^expired-in-pause/),
+  'ACL-61b': hasCode(/^pending-acl-ignored/),
+  'SERVICE-22c': hasCode(/^pending-close-ignored/),
+  'SERVICE-33c': ({ code, isDetail }) => isDetail === true && code === 'stale-after-sync',
+  'SERVICE-33d': hasCode(/^wrong-field sync \S*path/),
+  'WATCHER-52b': hasCode(/^wrong-error checkWatches \w+ NoWatcher/),
   'WATCHER-35b': ({ code = '', isDetail }) => isDetail === true && code.startsWith('notification-unexpected'),
   'SERVICE-20b': byCode('SERVICE-20', 'wrong-zxid-steps'),
   'WATCHER-37b': hasCode(/^wrong-field notification zxid/),
@@ -92,7 +102,7 @@ const ofRecovery = new Set(['BROADCAST-74', 'BROADCAST-80', 'BROADCAST-85'])
 const findClause = (id: string) => clausesOf(ruleOfClause(id)).find((each) => each.id === id)
 
 /** Reclassifies a failure from Essential (binds any server) to Exact (drop-in replacements) if its request is only Exact. */
-function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): Clause | undefined {
+function findExactClause({ case: of }: Result, { rule, code = '', line = 0 }: Deviation): Clause | undefined {
   const written = exactClauseOf(of)
   if (written !== undefined) return findClause(written)
   const step = of.steps.findLast((each) => each.line <= line)
@@ -100,7 +110,11 @@ function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): C
   const failed = { ...of, steps: step?.commands.length === 1 ? [step] : [] }
   if (failed.steps.some(hasEmptyAcl)) return findClause('ACL-40a')
   const isOfBytes = of.kind === 'bytes' && mainClause(of.rules[0]!)?.class === 'Exact'
-  if (!isOfBytes && !isBeyondEssential(failed)) return undefined
+  if (!isOfBytes && !isBeyondEssential(failed)) {
+    // The second word of a code is the failed operation, if one is known.
+    const ofOperation = findRuleOfExactOperation(code.split(' ')[1] || undefined)
+    return ofOperation === undefined ? undefined : mainClause(ofOperation)
+  }
   return [...of.rules, ...rulesOfExactFeatures(failed), rule]
     .flatMap(clausesOf)
     .find((each) => each.class === 'Exact' && each.level === 'MUST')

@@ -55,6 +55,8 @@ export interface EarlierRun {
   readonly behaviours?: BehavioursBySuite
   /** The id of the variant that it was validated by. */
   readonly variant?: string | undefined
+  /** It ran with the `--class essential` of a release in which that flag left out cases for clients. */
+  readonly isSelectedByClass?: boolean
 }
 
 /**
@@ -84,11 +86,16 @@ export class Baseline {
   }
 
   /** The results with their `baseline`. A waived result is never worse. */
-  compare(results: readonly Result[], waivers: Waivers): readonly Result[] {
+  compare(results: readonly Result[], waivers: Waivers, isOfEssential = false): readonly Result[] {
     const made = choicesOf(results)
+    const hasGrown = isOfEssential && this.runs.every(({ isSelectedByClass }) => isSelectedByClass)
     return results.map((result) => {
       const earlier = this.findEarlier(result)
-      const edition = this.editions.get(result.suite) ?? Infinity
+      // Edition 0 has no case, so each one that the baseline lacks counts as added.
+      const edition =
+        hasGrown && earlier.length === 0 && !isProbe(result)
+          ? 0
+          : (this.editions.get(result.suite) ?? Infinity)
       const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
       const hasEndedEarly = earlier.length > 0 && earlier.every(({ failure, further }) => failure && !further)
       // Set after the failure at which the baseline ended this case. The baseline can't know the later failures.
@@ -257,3 +264,6 @@ const keysOf = ({ suite, case: { name } }: Result) => titlesOf(name).map((title)
 
 const includes = (choices: readonly Choice[], { rule, text }: Choice): boolean =>
   choices.some((each) => each.rule === rule && ascii(each.text) === ascii(text))
+
+/** A probe has a result only if it fails, so a baseline without it has passed it. */
+const isProbe = ({ case: { file } }: Result): boolean => file.startsWith('src/conform/suite/target/')

@@ -2,11 +2,11 @@
 import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { classOfCase } from '../case-class.js'
+import { serverActionsOf, serversOf } from '../case.js'
 import { classOf } from '../oracle/clauses.js'
 import { findingsOf, isGenerated, lackedFeatures, ranToEnd, type Result } from '../result.js'
 import { otherFiles } from '../storage/prepare-restart.js'
 import { isUnaccepted } from '../verdict.js'
-import { findStatuses } from './case-counts.js'
 import { findGaps, ofInterruption, useAll } from './gaps.js'
 import type { ClassScore, Gap, Report } from './report.js'
 
@@ -58,7 +58,10 @@ function scoreClass(
   const omitted = unselected?.classes.filter((each) => each === name).length ?? 0
   const missing: Gap[] = [
     ...(omitted === 0 ? [] : [{ what: 'the unselected part', cases: omitted, remedy: unselected!.remedy }]),
-    ...findGaps(selectRequired(unjudged, report), report),
+    ...findGaps(
+      unjudged.filter((each) => !isOptional(each)),
+      report,
+    ),
   ]
   if (report.isPartial === true) {
     if (!missing.some(({ what }) => what === ofInterruption.what)) missing.push(ofInterruption)
@@ -97,15 +100,13 @@ const isForSingleServer = ({ suite, case: of }: Result, all: readonly Result[]):
   all.some((each) => each.suite === 'server' && each.case.name === of.name)
 
 /**
- * Leaves out the skips that don't limit a verdict. Generated cases are samples, and some need Apache's roles or settings. Only the class
- * Files requires Apache's formats.
+ * Whether a case that was not judged leaves the verdict complete. Generated cases are samples, and some need Apache's roles or settings.
+ * Only the class Files requires Apache's formats. An ensemble has cases of pauses of its own.
  */
-function selectRequired(unjudged: readonly Result[], report: Report): readonly Result[] {
-  const statuses = findStatuses(report)
-  const skipped = new Set(report.results.filter((_, at) => statuses[at] === 'skipped'))
-  const isOptional = (each: Result) =>
-    isGenerated(each.case.name)
-      ? lackedFeatures(each).length === 0
-      : each.why === otherFiles && each.case.kind !== 'files'
-  return unjudged.filter((each) => !skipped.has(each) || !isOptional(each))
+function isOptional(result: Result): boolean {
+  const { case: of, outcome, why, suite } = result
+  if (isGenerated(of.name)) return lackedFeatures(result).length === 0
+  if (outcome === 'broken') return of.isGenerated === true
+  if (why === otherFiles) return of.kind !== 'files'
+  return suite === 'ensemble' && serversOf(of) === 1 && serverActionsOf(of).includes('pause')
 }

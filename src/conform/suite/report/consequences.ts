@@ -16,7 +16,7 @@ const consequences: readonly Consequence[] = [
   { clause: 'TREE-86a', code: /^znode-missing$/, text: 'znodes vanish that no client has deleted' },
   { clause: 'SERVICE-56', code: /^expired-early/, text: 'clients lose their locks early' },
   { clause: 'SESSION-25a', code: /^not-renewed ping/, text: 'idle clients lose their locks' },
-  { clause: 'SESSION-31a', code: /^expired-in-pause/, text: 'live clients lose their locks' },
+  { clause: 'SESSION-31d', code: /^expired-in-pause/, text: 'live clients lose their locks' },
   { clause: 'SERVICE-56', code: /^never-expires/, text: 'dead clients keep their locks' },
   { clause: 'SESSION-33a', code: /^ephemeral-left/, text: 'their locks are not released' },
   { clause: 'TREE-22a', text: 'CuratorCache misses changes after a reconnect' },

@@ -49,12 +49,21 @@ function parseReport(report: Fields): EarlierRun {
   return {
     results: entries.map((entry, at) => ({ ...parseResult({ suite: usual, ...entry }, at), isFirstFormat })),
     edition: inferEdition(report, isFirstFormat),
+    isSelectedByClass: isSelectedByClass(report),
     choices: parseChoices(choices),
     variant: textOf(fieldsOf(variant)['id']),
     behaviours: Object.fromEntries(
       suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),
     ),
   }
+}
+
+/** Up to edition 6, such a run had no case of the class Exact. */
+function isSelectedByClass(report: Fields): boolean {
+  const exact = listOf(report['classes'])
+    .map(fieldsOf)
+    .find((each) => each['class'] === 'Exact')
+  return inferEdition(report, false) <= 6 && exact?.['cases'] === 0
 }
 
 /** Infers the suite from the fields of the report's target, because earlier releases don't name it. */

@@ -89,6 +89,16 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       'a path has 40 names and 1,000 characters',
     ],
   ],
+  [
+    7,
+    [
+      'a multi without a permission for its last part leaves nothing for later writes',
+      'a changed ACL applies to later writes',
+      'a znode can be deleted a while after the session of its last child has ended',
+      'the versions before and after the right one are wrong',
+      "a digest that is nearly the right one is another user's",
+    ],
+  ],
 ])
 
 /** The first edition that has a case. A user's own case could run in every edition. */

@@ -32,11 +32,11 @@ function explain({ case: of, why, suite }: Result, args: readonly string[]): Gap
   if (why === interrupted) return ofInterruption
   const [, what = why, remedy] = /^(.*?) \(((?:use|name) .*)\)$/.exec(why) ?? []
   const actions = serverActionsOf(of)
-  if (suite === 'ensemble' && (actions.includes('pause') || of.kind === 'files'))
-    return { what: 'a single server', remedy: useAll }
+  if (suite === 'ensemble' && of.kind === 'files') return { what: 'a single server', remedy: useAll }
   if (remedy === undefined) return { what: `a part, since ${why}` }
   if (remedy.includes('--configured') && !needsReaping(of)) return { what: 'a setting', remedy }
-  if (serversOf(of) > 1) return { what: suite === 'server' ? 'an ensemble' : 'restarts', remedy: useAll }
+  if (serversOf(of) > 1)
+    return { what: suite === 'server' ? 'an ensemble' : 'restarts', remedy: `${useLaunch} --servers 3` }
   if (needsReaping(of)) {
     // The suite sets the interval only if the user hasn't.
     const isStated = args.some((each) => each.includes('checkIntervalMs='))

@@ -10,6 +10,7 @@ import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { type Cause, causesOf } from '../causes.js'
+import { hidesEssential } from '../essential-run.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
 import { choicesOf, lackedFeatures, notOffered, type Result } from '../result.js'
 import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
@@ -38,7 +39,12 @@ const maxRelated = 8
 /** @param showsDetails whether waived and known failures, related causes and long transcripts are shown in full */
 export function formatReport(report: Report, look: Look, showsDetails = false): string {
   const { paint } = look
-  const problems = findProblems(report.results, report.waivers)
+  // With `--class`, the scorecard's line suffices for a problem of another class.
+  const problems = findProblems(report.results, report.waivers).filter(
+    ({ results }) =>
+      showsDetails ||
+      results.some((each) => each.isOutsideClass !== true || hidesEssential(each, report.waivers)),
+  )
   const reason = formatReason(report, problems)
   const lines = reason === undefined ? [] : [`${paintVerdict(report, paint)}: ${paint.strong(reason)}`, '']
   const layout = { ...look, showsDetails, namesSuites: suitesOf(report.results).length > 1 }
@@ -64,6 +70,9 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
     const rest = each.notRun.length === 0 ? '' : `; not run (--json has all): ${each.notRun.join(', ')}`
     lines.push(cutTo(formatShare(each) + rest, 2 * width))
   }
+  const outside = results.filter(({ isOutsideClass }) => isOutsideClass).length
+  if (outside > 0)
+    lines.push(`${numbered(outside, 'failure')} outside the class Essential (--details shows them)`)
   lines.push(...skippedLines(report))
   const omissions = results.flatMap(({ omitted }) => (omitted ? [omitted] : []))
   if (omissions.length > 0)

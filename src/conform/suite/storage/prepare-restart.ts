@@ -12,20 +12,24 @@ const snapshotTime = 10_000
 
 export const otherFiles = 'the server does not keep the files of spec/files in its dataDir'
 
-/** @param write commits two transactions or more outside the case's znodes; false if it can't */
+/**
+ * Returns whether the snapshots were seen. A server with files of its own only gets enough writes for one.
+ * @param write commits two transactions or more outside the case's znodes; false if it can't
+ */
 export async function causeSnapshots(
   folders: readonly DataFolder[],
   zxid: Zxid,
   write: () => Promise<unknown>,
-): Promise<void> {
-  if (folders.some((folder) => folder.list().length === 0)) throw new SkippedCase(otherFiles)
+): Promise<boolean> {
   const poll = async () => {
     if ((await write()) === false) throw new SkippedCase('the server stopped committing before its snapshot')
     return folders.every((folder) => folder.hasSnapshotFrom(zxid)) || undefined
   }
-  for (let round = 0; round < rounds; round++) if (await poll()) return
+  for (let round = 0; round < rounds; round++) if (await poll()) return true
+  if (folders.some((folder) => folder.list().length === 0)) return false
   if ((await waitUntil(poll, snapshotTime, 0)) === undefined)
     throw new SkippedCase(`with ${snapshotting[0]!}, the server wrote no snapshot in time`)
+  return true
 }
 
 /** @param root a znode whose creation is in the logs */
