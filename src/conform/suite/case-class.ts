@@ -50,11 +50,13 @@ export const findRuleOfExactOperation = (op: string | undefined): string | undef
 /** The cases that were written for an Exact clause of an otherwise Essential rule, by their titles. */
 export const exactTitles: Readonly<Record<string, RegExp>> = {
   'ACL-40b': /: duplicate entries are/,
+  'ACL-42': /: a digest's (id has two parts|second part may be)/,
   'ACL-43b': /: an IPv6 address has eight groups/,
   'ACL-43c': /: (leading zeros change nothing|an address has only decimal)/,
   'ACL-61b':
     /: (an ACL|a new permission) applies (from the next request|to requests that are sent right after)/,
   'SERVICE-22c': /: (a deletion sees that a pending closeSession|a znode can be deleted when its last child)/,
+  'SERVICE-30b': /: (auth is answered with zxid 0|a failed auth is answered AuthFailed|auth .*null .* fails)/,
   'SESSION-16b': /: the password of a new session is ignored/,
   'SESSION-25b': /: auth requests alone/,
   'SESSION-26b': /: the timeout of the last handshake counts/,
@@ -63,11 +65,12 @@ export const exactTitles: Readonly<Record<string, RegExp>> = {
     /: (a refusal consists|a wrong password is refused in the same|a null password|the refusal of an old)/,
   'SESSION-44b': /: after a wrong password, the session loses/,
   'SESSION-62b': /: a client is notified of its own deleted ephemerals/,
+  'TREE-15a': /: the root and the service's own znodes exist already/,
   'WATCHER-50b': /: an undefined type is refused/,
   'WATCHER-52b': /WATCHER-52: (checkWatches (fails|checks|doesn't)|a watch that has fired|a renewed session)/,
   'WATCHER-60b': /: missed changes are reported in the order/,
   'WATCHER-65b': /each list/,
-  'WIRE-22b': /: an old client, whose handshake/,
+  'WIRE-22b': /: (an old client, whose handshake|a new client gets a readOnly byte)/,
   'WIRE-32b': /: (a ping with another xid|xids are returned, even)/,
 }
 

@@ -20,7 +20,7 @@ export const markOtherClasses = (result: Result): Result =>
 export const hidesEssential = (result: Result, waivers: Waivers): boolean =>
   result.isOutsideClass === true &&
   result.deviation!.isDetail !== true &&
-  (result.deviation!.line !== undefined || result.case.kind === 'crashes') &&
+  (result.deviation!.line !== undefined || ['crashes', 'replication'].includes(result.case.kind)) &&
   result.case.isGenerated !== true &&
   result.baseline?.standing !== 'added' &&
   isUnaccepted(result, waivers) &&

@@ -6,7 +6,7 @@ import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { classOf } from '../../../src/conform/suite/oracle/clauses.js'
 import { deriveWrongPassword } from '../../../src/conform/suite/wrong-credentials.js'
-import { startFaultyServer } from '../../support/faulty-server.js'
+import { mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { temporaryFile } from '../../support/folders.js'
 import { baseline, fails, passes, report, waive } from '../report/runs.js'
 import { runConform } from '../suite/run-conform.js'
@@ -92,4 +92,25 @@ test("SESSION-42: a refusal's protocolVersion is Exact, and its session id Essen
 
 test('SESSION-41: a wrong password differs even from a right one of zeros', (t) => {
   for (const attempt of [0, 1, 2]) t.true(deriveWrongPassword(Buffer.alloc(16), attempt).includes(1))
+})
+
+test("SERVICE-30, WIRE-22: the zxid of auth, and a missing readOnly byte, don't fail Essential", async (t) => {
+  let last = 0n
+  const server = await startFaultyServer({
+    alter: (frame, op) => {
+      if (op === 'auth') frame.writeBigInt64BE(last, 4)
+      else if (op !== 'connect' && frame.readBigInt64BE(4) > last) last = frame.readBigInt64BE(4)
+      return mistakes.noReadOnly(frame, op)
+    },
+  })
+  t.teardown(() => server.stop())
+  const only = ['the same password', 'auth is answered', 'SESSION-18'].flatMap((each) => ['--only', each])
+  const { code, text } = await runConform(String(server.port), '--class', 'essential', ...only)
+  t.is(code, 0, text)
+  t.deepEqual(text.match(/(?<=^Exact +)[A-Z]\S+/gm)?.sort(), ['SERVICE-30b', 'WIRE-22b'])
+})
+
+test("another failure in a race's case keeps its class", (t) => {
+  const { name } = readCases().find((each) => each.name.includes('paused ends no session'))!
+  t.is(classOf(fails(name, 'x', { rule: 'SERVICE-12', code: 'output-unexpected' })), 'Essential')
 })

@@ -104,3 +104,17 @@ test('--class essential fails for a missing feature, unless --without or a basel
   t.is(report(results, [], { ...run, without: ['containers'] }).code, 0)
   t.is(report(results, baseline(t, results, server), run).code, 0)
 })
+
+test("an ensemble completes Essential without a single server's pauses, but not without its own", (t) => {
+  const verdictWithout = (title: string) => {
+    const one = skipped(
+      readCases().find(({ name }) => name.includes(title))!,
+      'no pause',
+    )
+    return parseClasses(report([passed, one], ['--json'], { suite: 'ensemble' }).text)[0]!.verdict
+  }
+  t.deepEqual(['acknowledged before a pause', 'a paused follower'].map(verdictWithout), [
+    'conformant',
+    'incomplete',
+  ])
+})

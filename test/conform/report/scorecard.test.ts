@@ -103,7 +103,10 @@ test('the reasons of skips take five lines', (t) => {
 inGate(test)('the cases of Exact clauses exist, and fail under those clauses', (t) => {
   const all = readCases()
   for (const [id, title] of Object.entries(exactTitles))
-    t.like(clauseOf(fails(all.find(({ name }) => title.test(name))!.name)), { id, class: 'Exact' })
+    t.like(clauseOf(fails(all.find(({ name }) => title.test(name))!.name, 'x', { rule: 'TREE-41' })), {
+      id,
+      class: 'Exact',
+    })
 })
 
 inGate(test)(

@@ -113,7 +113,6 @@ export const recordExchanges: Exchanges = (at) => [
       make(3, at('/flags/e'), 3),
       make(4, at('/flags/x'), 1),
       make(5, at('/flags/x/below'), 0),
-      make(6, at('/flags/y'), 7),
     ],
     replies: [
       { xid: 1, err: 0, body: hex(buffer(at('/flags'))) },
@@ -121,7 +120,6 @@ export const recordExchanges: Exchanges = (at) => [
       { xid: 3, err: 0, body: hex(buffer(at('/flags/e0000000001'))) },
       { xid: 4, err: 0, body: hex(buffer(at('/flags/x'))) },
       { xid: 5, err: -108, body: '' },
-      { xid: 6, err: -8, body: '' },
     ],
   },
   {

@@ -17,6 +17,7 @@ import {
 } from '../case-class.js'
 import type { Result } from '../result.js'
 import type { Deviation } from './deviation.js'
+import { wrongAuthZxid } from './wrong-output.js'
 
 /** @param named the rules of the failed case */
 type ViolationTest = (deviation: Deviation, named: readonly string[]) => boolean
@@ -70,6 +71,8 @@ export const testedClauses: Readonly<Record<string, ViolationTest>> = {
   'SESSION-41': byCode('SESSION-41', 'wrong-field refused timeOut'),
   'WIRE-22a': byCode('WIRE-22', 'unanswered', 'closed-without-reply'),
   'SESSION-42b': hasCode(/^wrong-field refused (passwd|protocolVersion|readOnly)/),
+  'WIRE-22b': hasCode(/^wrong-field connected readOnly none/),
+  'SERVICE-30b': ({ cause }) => cause === wrongAuthZxid,
   'SESSION-31d': hasCode(/^expired-in-pause/),
   'ACL-61b': hasCode(/^pending-acl-ignored/),
   'SERVICE-22c': hasCode(/^pending-close-ignored/),
@@ -90,7 +93,7 @@ export function clauseOf(result: Result): Clause | undefined {
   const isThroughClients = result.suite === 'server' || result.suite === 'ensemble'
   if (isThroughClients && ofRecovery.has(deviation.rule)) return findClause('SERVICE-70a')
   const main = mainClause(deviation.rule, result.suite)
-  const written = exactClauseOf(result.case)
+  const written = findWrittenClause(result, deviation)
   if (written !== undefined && ruleOfClause(written) === deviation.rule) return findClause(written)
   const mayBeExact = main?.class === 'Essential' && main.level === 'MUST' && deviation.rule !== 'WIRE-44'
   return (mayBeExact ? findExactClause(result, deviation) : undefined) ?? main
@@ -101,9 +104,24 @@ const ofRecovery = new Set(['BROADCAST-74', 'BROADCAST-80', 'BROADCAST-85'])
 
 const findClause = (id: string) => clausesOf(ruleOfClause(id)).find((each) => each.id === id)
 
+/** The cases of races send ordinary requests, so any failure but the race's keeps its own class. */
+const codesOfRaces: Readonly<Record<string, RegExp>> = {
+  'ACL-61b': /^not-refused Ok|NoAuth Ok$/,
+  'SERVICE-22c': /NotEmpty Ok$/,
+  'SESSION-31d': /^expired-in-pause/,
+}
+
+/** The Exact clause that the failed case was written for. */
+function findWrittenClause({ case: of }: Result, { code }: Deviation): string | undefined {
+  const id = exactClauseOf(of)
+  return id === undefined || code === undefined || codesOfRaces[id]?.test(code) !== false ? id : undefined
+}
+
 /** Reclassifies a failure from Essential (binds any server) to Exact (drop-in replacements) if its request is only Exact. */
-function findExactClause({ case: of }: Result, { rule, code = '', line = 0 }: Deviation): Clause | undefined {
-  const written = exactClauseOf(of)
+function findExactClause(result: Result, deviation: Deviation): Clause | undefined {
+  const { case: of } = result
+  const { rule, code = '', line = 0 } = deviation
+  const written = findWrittenClause(result, deviation)
   if (written !== undefined) return findClause(written)
   const step = of.steps.findLast((each) => each.line <= line)
   // In a step with several requests, the failed one is unknown, so the step is ignored.

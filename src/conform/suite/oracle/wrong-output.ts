@@ -23,6 +23,9 @@ const operationNames: Readonly<Record<string, string>> = {
   unknown: 'an unknown operation',
 }
 
+/** SERVICE-30b: clients ignore this zxid. It has the code of any wrong zxid, by which baselines know it. */
+export const wrongAuthZxid = 'the reply to auth has a zxid'
+
 export const nameOfOperation = (op: string): string => operationNames[op] ?? op
 
 /**
@@ -69,7 +72,11 @@ export function wrongField(
   if (path === 'xid')
     return { rule: decided, code: `wrong-xid ${op}`, cause: `the reply to ${name} has a wrong xid` }
   if (path === 'zxid')
-    return { rule: 'SERVICE-30', code: 'wrong-zxid', cause: 'the zxid in a reply header is wrong' }
+    return {
+      rule: 'SERVICE-30',
+      code: 'wrong-zxid',
+      cause: op === 'auth' ? wrongAuthZxid : 'the zxid in a reply header is wrong',
+    }
   const field = /(?:^|\.)stat\.(\w+)$/.exec(path)?.[1]
   if (field !== undefined) return { rule: ofStat.get(field) ?? decided, ...of('stat', 'a Stat', field) }
   if (/(^|\.)path$/.test(path) && isNumbered(due))
