@@ -8,7 +8,6 @@ import { isSameWay } from '../../../src/conform/suite/report/way-of-failing.js'
 import { interrupted, type Result } from '../../../src/conform/suite/result.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
-import { faultFile } from '../../../src/conform/suite/target/try-operations.js'
 
 const must = 'BROADCAST-41: TRUNC cuts the log’s end'
 const should = 'ELECTION-35: votes are repeated'
@@ -77,7 +76,10 @@ for (const [title, before, now, code, shown] of changes)
   })
 
 test('a faulty operation and a search by seed fail a run, though no baseline has them', (t) => {
-  const fault = { ...fails(must), case: { ...fails(must).case, file: faultFile } }
+  const fault = {
+    ...fails(must),
+    case: { ...fails(must).case, file: 'src/conform/suite/target/try-operations.ts' },
+  }
   for (const now of [fault, fails('a random program of seed 7', 'wrong', { rule: 'TREE-49' })])
     t.is(report([other, now], baseline(t, [other])).code, 1)
 })

@@ -5,7 +5,7 @@
  * An outcome is `kept` (passed), `broken` (failed) or `skipped`. A `Choice` is an observed behaviour where a rule permits
  * several.
  */
-import { hasRace, type Step } from '../case.js'
+import { hasCommand, hasRace, type Step } from '../case.js'
 import { earlierRulesOf } from '../earlier-rules.js'
 import { titlesOf } from '../earlier-titles.js'
 import {
@@ -191,7 +191,9 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   // A seeded random case is never excused, because it is meant to find new failures.
   if (earlier.length === 0 && edition < findFirstEdition(of) && !isSeeded(result))
     return added('the baseline lacks this case')
-  const hasFewerNeeds = edition < 7 && (result.omitted !== undefined || neededOptionalRequest(of))
+  const hasFewerNeeds =
+    edition < 7 &&
+    (result.omitted !== undefined || neededOptionalRequest(of) || hasCommand(of, 'snapshotting'))
   if (executed.length === 0 && earlier.length > 0 && hasFewerNeeds)
     return added('the baseline skipped this case for a feature that it does not test')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
