@@ -46,6 +46,11 @@ test('an ensemble whose first server commits alone is not conformant', async (t)
   )
   t.regex(results[0]?.deviation?.why ?? '', /a session is created without a quorum/)
   t.regex(results[1]?.deviation?.why ?? '', /is answered, though it was sent without a quorum/)
+  t.regex(
+    results[1]?.deviation?.symptoms?.[0]?.code ?? '',
+    /^reply-without-quorum create2 /,
+    'for earlier baselines',
+  )
 })
 
 test('the suite starts an ensemble by a command, and runs cases for one server on it', async (t) => {

@@ -128,7 +128,8 @@ export class TargetServers {
     // The running servers may elect a leader, which may close every connection.
     if (action !== 'start') this.dropClients()
     if (!this.areServing) return
-    await this.connectUnderLeader().catch((error: Error) => {
+    // A session is a write. A member that wakes up rejoins before the first one, so that an idle leader stays idle.
+    await this.connectUnderLeader(action === 'resume' ? concerned : this.all).catch((error: Error) => {
       if (error instanceof DeviationError) throw error
       const ended = concerned.find((server) => this.control!.hasEnded?.(server) === true)
       // A crash leaves such a file rarely, so this failure has a rule of its own, which a waiver can name.
@@ -349,7 +350,8 @@ export class TargetServers {
   }
 
   /** SESSION-90: a server opens local sessions until it notices that its leader is gone. Only a write shows that it has one. */
-  private async connectUnderLeader(): Promise<void> {
+  private async connectUnderLeader(first: readonly number[]): Promise<void> {
+    await this.connectAll(first)
     await this.connectAll()
     if (this.control?.linesInEffect?.includes(localSessions[0]!) !== true || (await this.areCommitting()))
       return
@@ -358,9 +360,9 @@ export class TargetServers {
   }
 
   /** Opens a session on each running server, which needs a quorum. */
-  private async connectAll(): Promise<void> {
+  private async connectAll(servers = this.all): Promise<void> {
     this.modes = undefined
-    const missing = this.all.filter((each) => this.isAwake(each) && !this.connections.has(each))
+    const missing = servers.filter((each) => this.isAwake(each) && !this.connections.has(each))
     const opened = await Promise.all(missing.map(async (each) => [each, await this.sessionOn(each)] as const))
     for (const [server, client] of opened) this.connections.set(server, client)
     this.clients.splice(0, this.clients.length, ...this.connections.values())
