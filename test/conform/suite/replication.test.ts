@@ -22,8 +22,13 @@ import { inGate } from '../../support/skips.js'
 
 const root = '/case'
 const settings = {
-  ...{ skipAcl: false, extendedTypes: false, enforceQuota: false, superDigest: null },
-  ...{ tickTime: 1000, minSessionTimeout: 2000, maxSessionTimeout: 20_000 },
+  skipAcl: false,
+  extendedTypes: false,
+  enforceQuota: false,
+  superDigest: null,
+  tickTime: 1000,
+  minSessionTimeout: 2000,
+  maxSessionTimeout: 20_000,
 }
 
 function createModel(): Model {

@@ -243,8 +243,8 @@ export class ReplicationRun {
   }
 
   private async openIdle(): Promise<void> {
-    this.transcript.push('> on each other server, an idle client only pings, for longer than its timeout')
-    for (const server of this.others) this.idle.push(await this.open(`idle${server}`, server, timeouts.short))
+    this.transcript.push('> on each server, an idle client only pings, for longer than its timeout')
+    for (const server of this.all) this.idle.push(await this.open(`idle${server}`, server, timeouts.short))
     await sleep(this.idle[0]!.granted!.timeOut + minPingInterval)
   }
 
