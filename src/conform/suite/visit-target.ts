@@ -168,7 +168,7 @@ class SuiteOnTarget {
     suiteRoot.offers = offers
     if (earlier === undefined) {
       heartbeat.start(probeRequest(offers))
-      await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
+      await this.unlessStopped(this.deleteLeftovers(suiteRoot))
       if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
     }
     // Each probe needs znodes that don't exist yet.
@@ -200,6 +200,21 @@ class SuiteOnTarget {
         (await runReduced([each], target, async ([own]) => [await cases.run(own!, isAlone)]))[0]!,
       runBatch: (batch) => runReduced(batch, target, (own) => cases.runBatch(own)),
     }
+  }
+
+  /** It has a connection of its own, which an unreadable list of foreign znodes would end. */
+  private async deleteLeftovers({ root, offers }: SuiteRoot): Promise<void> {
+    const { addresses, clients, replyTimeout, probeTimeout, options } = this
+    const own = await connect(addresses[0]!, 40_000, probeTimeout).catch(() => undefined)
+    const cleaner = new SuiteRoot(
+      own ? clients.with(0, own) : clients,
+      root,
+      replyTimeout,
+      allowsHarm(options),
+    )
+    cleaner.offers = offers
+    await cleaner.deleteLeftovers().catch(noAnswerOf)
+    if (own !== undefined) await disconnect(own)
   }
 
   stop(): void {

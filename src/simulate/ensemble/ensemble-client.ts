@@ -8,6 +8,9 @@ import type { ClientHistory } from './oracle/client-history.js'
 import type { Greeting, Hello } from './oracle/handshake.js'
 import type { Requests } from './workload.js'
 
+/** Session timeouts in milliseconds. Some clients get longer ones, some shorter ones. */
+export const requestedTimeouts = [4000, 4000, 1500, 100, 60_000]
+
 export interface EnsembleClient {
   /** Its machine in the network. */
   readonly name: string

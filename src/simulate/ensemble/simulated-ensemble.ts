@@ -15,7 +15,7 @@ import { workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
 import { refusesHandshakes } from './draw-settings.js'
-import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
+import { type EnsembleClient, type EnsembleClientOptions, requestedTimeouts } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import { isAboutMembers, type Keys, type Schedule } from './fault.js'
 import type { EnsembleOptions } from './options.js'
@@ -286,16 +286,15 @@ export class SimulatedEnsemble {
 
   /** The machine of another client, and its oracles. */
   newClientOptions(): EnsembleClientOptions {
-    const number = ++this.clientsBegun
-    const name = `client${number}`
-    const random = new Random(this.schedule.seed, streams.clients + number)
+    const name = `client${++this.clientsBegun}`
+    const random = new Random(this.schedule.seed, streams.clients + this.clientsBegun)
     return {
       name,
       network: this.network.of(name),
       queue: this.queue,
       random,
       hosts: this.hosts,
-      timeOut: random.pick(timeOuts),
+      timeOut: random.pick(requestedTimeouts),
       ...(this.liveness && { minPause: livenessTick }),
       mayBeRefused: refusesHandshakes(this.schedule),
       epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
@@ -384,7 +383,5 @@ export class SimulatedEnsemble {
   }
 }
 
-/** Requested session timeouts in milliseconds. Some get longer ones, some shorter ones. */
-const timeOuts = [4000, 4000, 1500, 100, 60_000]
 /** On every twelfth seed, each server's requests and replies are checked too. That takes half as long as all other checks. */
 const clientsTraced = 12

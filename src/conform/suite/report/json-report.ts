@@ -11,7 +11,7 @@ import { findConsequence } from './consequences.js'
 import { currentEdition } from './editions.js'
 import { countBySubsystem, findKnownIn } from './scorecard.js'
 import { findMissingFeatures } from './missing-features.js'
-import { findProblems, suitesOf } from './problems.js'
+import { countCases, findProblems, suitesOf } from './problems.js'
 import type { Report } from './report.js'
 
 export function jsonReport(run: Report): string {
@@ -116,7 +116,7 @@ function listProblems(run: Report): readonly object[] {
       consequence: findConsequence(main.example) ?? (classOf(main.example) === 'Essential' ? '' : undefined),
       knownIn: findKnownIn({ results }, run),
       suites,
-      cases: results.length,
+      cases: countCases(results),
       related: related.map(({ text, rule }) => ({ cause: text, rule })),
     }),
   )

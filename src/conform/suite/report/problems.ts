@@ -36,6 +36,10 @@ export function findProblems(results: readonly Result[], waivers: Waivers): read
   )
 }
 
+/** A case can show one problem in several ways. */
+export const countCases = (results: readonly Result[]): number =>
+  new Set(results.map(({ suite = '', case: { name } }) => `${suite} ${name}`)).size
+
 export const suitesOf = (results: readonly Result[]): readonly Suite[] =>
   suites.filter((suite) => results.some((each) => each.suite === suite))
 
@@ -49,7 +53,7 @@ function buildProblem(standing: Standing, causes: readonly Cause[]): Problem {
   const rank = (cause: Cause) => 2 * rankOfClass(classOf(cause.example)) + Number(isOfMulti(cause))
   const [main, ...related] = causes.toSorted((a, b) => rank(a) - rank(b) || b.cost - a.cost)
   const results = [main!, ...related].flatMap((cause) => cause.results)
-  const cost = causes.reduce((sum, each) => sum + each.cost, 0)
+  const cost = countCases([...results, ...causes.flatMap(({ unreached }) => unreached)])
   return {
     standing,
     class: classOf(main!.example),
@@ -68,7 +72,7 @@ const isOfMulti = ({ example }: Cause): boolean =>
 function identifyOutput({ rule, code = '', cause }: Deviation): string | undefined {
   if (code.startsWith('notification-') && /^WATCHER-6[123]$/.test(rule)) return 'missed changes'
   if (code.startsWith('notification-unexpected')) return cause?.replace(/\bNode\w+/, '')
-  return /^wrong-field (refused|getACL|whoAmI) /.exec(code)?.[0]
+  return /^(overtakes(?! ping)|wrong-field (refused|getACL|whoAmI)) /.exec(code)?.[0]
 }
 
 /** A grouping key that is equal for the causes of one problem. A cause that stands alone is its own key. */

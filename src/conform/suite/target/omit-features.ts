@@ -30,7 +30,7 @@ const substitutes: Partial<Record<Feature, Substitute>> = {
         .replaceAll(/\bcreate2 /g, 'create '),
   },
   containers: {
-    subject: /container|reap|TREE-8[68]/i,
+    subject: /container|reap|TREE-86|TREE-88/i,
     suits: (text) => !/^reap |: refill /m.test(text),
     rewrite: (text) => text.replaceAll(/\bcreateContainer /g, 'create '),
   },

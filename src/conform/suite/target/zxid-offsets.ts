@@ -19,6 +19,8 @@ interface Sample extends ZxidOffset {
 
 /** Other writes spoil a sample, and an offset needs two. */
 const maxSamples = 5
+/** A greater difference is no miscount, and the cases report it in every run. */
+const maxOffset = 1000n
 
 /** Only an offset that all servers have counts. The cases report any other wrong zxid. */
 export async function detectZxidOffsets(
@@ -99,7 +101,8 @@ class Sampler {
       await this.write()
       if (this.lastWrite !== before + 1n) continue
       const offset = zxid - before
-      if (offset === 0n || offset !== (first ?? offset)) return undefined
+      if (offset === 0n || offset > maxOffset || -offset > maxOffset || offset !== (first ?? offset))
+        return undefined
       if (first !== undefined) {
         const exchanges = [
           ['create /x', before],
