@@ -102,6 +102,7 @@ export async function runOnTarget(
   spares: readonly SpareTarget[] = [],
 ): Promise<Outcome> {
   const { addresses, cases, waivers, random } = parsed
+  const isOfEssential = parsed.flags.class !== undefined
   const outages: Outage[] = []
   const onOutage = (outage: Outage): void => {
     // Ctrl-C ends the servers too.
@@ -111,15 +112,24 @@ export async function runOnTarget(
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results: [] }
   /** The results of `--minutes`. */
   const further: Result[] = []
+  const { baseline } = validating
+  const findMoved =
+    baseline &&
+    ((result: Result) =>
+      baseline.findMoved(compared({ ...validating, waivers, isOfEssential, results: [result] })[0]!))
   try {
-    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
+    const { target, faults, results } = await runSuite(
+      addresses,
+      cases,
+      { ...options, ended, findMoved },
+      spares,
+    )
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
     known = { target: found, behaviours: behavioursOf(target), outages, results: [...faults, ...results] }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const failures = known.results.filter(({ outcome }) => outcome === 'broken')
     const isKnown = (program: Result) => {
-      const isOfEssential = parsed.flags.class !== undefined
       const result = compared({ ...validating, waivers, isOfEssential, results: [...failures, program] }).at(
         -1,
       )!

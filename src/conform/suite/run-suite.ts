@@ -7,6 +7,7 @@ import { outagesAmong } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
 import type { Case } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
+import { withRepetition } from './repeat-moved.js'
 import { interrupted, type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './scripted-cases.js'
@@ -21,6 +22,8 @@ export interface SuiteOptions extends VisitOptions {
   readonly atOnce?: number
   /** Called after each case. */
   readonly ended?: (result: Result) => void
+  /** @internal See `repeat-moved.ts`. */
+  readonly findMoved?: ((result: Result) => readonly string[]) | undefined
   /** @deprecated Use `replyTimeout`. */
   readonly patience?: number
 }
@@ -46,7 +49,7 @@ export interface SuiteRun {
 export async function runSuite(
   addresses: Address | readonly Address[],
   cases: readonly Case[],
-  { atOnce = 12, ended, patience, ...given }: SuiteOptions = {},
+  { atOnce = 12, ended, findMoved, patience, ...given }: SuiteOptions = {},
   spares: readonly SpareTarget[] = [],
 ): Promise<SuiteRun> {
   const options: VisitOptions = { ...(patience !== undefined && { replyTimeout: patience }), ...given }
@@ -73,11 +76,8 @@ export async function runSuite(
     results[at] = result
     ended?.(result)
   }
-  const runTogether = async (
-    { run, target }: Visit,
-    entries: readonly Entry[],
-    done = record,
-  ): Promise<void> => {
+  const runTogether = async (visit: Visit, entries: readonly Entry[], done = record): Promise<void> => {
+    const { run, target } = withRepetition(visit, findMoved)
     const width = Math.min(atOnce, fitting(target), entries.length)
     const again: Entry[] = []
     await severalAtOnce(entries, width, async ([at, each]) => {
@@ -100,8 +100,9 @@ export async function runSuite(
     })
   }
   const runQueued = async (visit: Visit, control: ServerControl | undefined): Promise<void> => {
+    const { run } = withRepetition(visit, findMoved)
     const take = () => queue.take(control?.linesInEffect)
-    for (let next = take(); next !== undefined; next = take()) record(next[0], await visit.run(next[1], true))
+    for (let next = take(); next !== undefined; next = take()) record(next[0], await run(next[1], true))
   }
   const runOnSpare = async (withSpare: SpareTarget): Promise<void> => {
     let hasServed = false

@@ -164,9 +164,9 @@ export class OutputComparison {
     if (fields === undefined || !spec.expected.remove(due)) return false
     for (const field of fields) {
       const error = unexpectedOutput(spec, from, output, { ...head, output: due }, [], field)
-      const ofPart = blamePart(spec, head.output, field, error)
-      if (ofPart === undefined) spec.details.note(error)
-      else spec.details.note(ofPart, error)
+      const precise = nameNegativeTimeout(error) ?? blamePart(spec, head.output, field, error)
+      if (precise === undefined) spec.details.note(error)
+      else spec.details.note(precise, error)
     }
     return true
   }
@@ -182,6 +182,18 @@ export class OutputComparison {
     })
   }
 }
+
+/** Clients take a negative timeout for a refusal. Its waiver must not accept a positive one, which is no detail. */
+const nameNegativeTimeout = ({ rule, code, message, allowed }: DeviationError): DeviationError | undefined =>
+  code.startsWith('wrong-field refused timeOut')
+    ? new DeviationError(
+        rule,
+        'wrong-field refused negative-timeOut',
+        message,
+        allowed,
+        'the refusal has a negative timeOut',
+      )
+    : undefined
 
 /** SESSION-63: requests after a closeSession may be refused before the connection ends. */
 const isRefusalBehindClosing = (output: ServiceOutput): boolean =>

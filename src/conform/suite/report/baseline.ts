@@ -5,7 +5,7 @@
  * An outcome is `kept` (passed), `broken` (failed) or `skipped`. A `Choice` is an observed behaviour where a rule permits
  * several.
  */
-import { hasCommand, hasRace, type Step } from '../case.js'
+import { type Case, hasCommand, hasRace, type Step } from '../case.js'
 import { earlierRulesOf } from '../earlier-rules.js'
 import { titlesOf } from '../earlier-titles.js'
 import {
@@ -22,7 +22,7 @@ import {
   writesOutside,
   exceedsLimit,
 } from '../result.js'
-import { waiverOf, type Waivers } from '../verdict.js'
+import { isWorse, waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { findFirstEdition, neededOptionalRequest } from './editions.js'
 import { canBeHidden, KnownFailures } from './known-failures.js'
@@ -101,7 +101,11 @@ export class Baseline {
       // Set after the failure at which the baseline ended this case. The baseline can't know the later failures.
       let isBeyond = false
       const compareOne = (each: Result): Result => {
-        const usual = this.known.explain(each, isNew) ? known : compareOutcomes(each, earlier, edition)
+        const usual =
+          this.known.explain(each, isNew) ||
+          (this.known.hasCode(each) && hasGotFurther(each, result, earlier))
+            ? known
+            : compareOutcomes(each, earlier, edition)
         const found =
           isBeyond && usual !== known ? added('the baseline ended this case at an earlier failure') : usual
         isBeyond ||= hasEndedEarly && usual === known
@@ -111,6 +115,14 @@ export class Baseline {
       }
       return joinFindings(findingsOf(result).map(compareOne))
     })
+  }
+
+  /** The codes of a compared result's new failures, if other cases of the baseline have them all. */
+  findMoved(result: Result): readonly string[] {
+    const changed = findingsOf(result).filter(isWorse)
+    return changed.every((each) => this.known.hasCode(each))
+      ? changed.map(({ deviation }) => deviation!.code!)
+      : []
   }
 
   /** A result for each detected behaviour that has changed, unless it is waived. */
@@ -223,14 +235,25 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   if (hasFewerNeeds && failures.some((each) => wayOf(each) === wayOf(failure))) return known
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
-  const isBefore = ({ step = '' }: Failure) =>
-    (of.steps.find((each) => isSameText(step, formatStep(each)))?.line ?? 0) <= (failure.line ?? Infinity)
+  const isBefore = (each: Failure) => (findLine(each, of) ?? 0) <= (failure.line ?? Infinity)
   if (
     executed.every((run) => failuresOf(run).some((each) => mayNotEndAgain(each, edition) && isBefore(each)))
   )
     return added('the baseline ended this case at an earlier failure')
   const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`
   return worse(`failed in another way in the baseline${step}: ${other.rule}: ${other.why}`)
+}
+
+const findLine = ({ step = '' }: Failure, { steps }: Case): number | undefined =>
+  steps.find((each) => isSameText(step, formatStep(each)))?.line
+
+/** Whether a reply that the baseline waited for in vain has come, and the finding is at that step or a later one. */
+function hasGotFurther({ deviation }: Result, whole: Result, earlier: readonly EarlierResult[]): boolean {
+  const hasCome = (each: Failure) =>
+    each.code?.startsWith('unanswered ') === true &&
+    findingsOf(whole).every((now) => now.deviation?.code !== each.code) &&
+    (findLine(each, whole.case) ?? 0) <= (deviation?.line ?? Infinity)
+  return earlier.length > 0 && earlier.every((run) => failuresOf(run).some(hasCome))
 }
 
 /** Whether a failure has ended its case, although the same server can now get further. */

@@ -2,7 +2,7 @@
 import { hasRace } from '../case.js'
 import { earlierRulesOf } from '../earlier-rules.js'
 import type { Result } from '../result.js'
-import { type Failure, isSameWay } from './way-of-failing.js'
+import { type Failure, isSameText, isSameWay } from './way-of-failing.js'
 
 /** The oracle knows only bounds for these zxids, so the write of a concurrent case can make a wrong one look right. */
 export const canBeHidden = ({ code = '' }: Pick<Failure, 'code'>): boolean =>
@@ -14,6 +14,11 @@ export class KnownFailures {
   constructor(failures: readonly Failure[]) {
     const distinct = new Map(failures.map((each) => [`${each.rule} ${each.code ?? each.why}`, each]))
     this.failures = [...distinct.values()]
+  }
+
+  hasCode({ deviation }: Result): boolean {
+    const now = deviation?.code
+    return now !== undefined && this.failures.some(({ code }) => code !== undefined && isSameText(code, now))
   }
 
   /** Whether the failure can move, and is known. @param isNew the case has no earlier result */
