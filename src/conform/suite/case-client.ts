@@ -142,7 +142,8 @@ export class CaseClient {
 
   /** On a busy machine, the client may have been silent for so long that its session has expired. */
   wasLate = false
-  private isOver = false
+  /** It sends no more pings, because its connection is ending. */
+  isOver = false
 
   /** Pings are a tenth of the timeout apart, not more frequent, since hundreds of sessions may be waiting at the same time. */
   private get idleTime(): number {

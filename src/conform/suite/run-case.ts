@@ -315,6 +315,9 @@ export class CaseRun {
     if (from === undefined || from.client.isClosed) return
     await from.receiveAll()
     await this.comparison.compare(this.clients.all, this.isSpread)
+    // The server may drop a ping that is in flight, and its session would then seem to expire early.
+    from.isOver = true
+    await from.receiveAll()
     from.client.destroy()
     await from.client.closed
     from.newOutputs()

@@ -29,6 +29,16 @@ test('a wrong field of a Stat is known, whichever request returns it', (t) => {
   t.is(report([now!], baseline(t, [before!])).code, 0)
 })
 
+test('a surplus notification is known for any client of a race, but not in a sequential case', (t) => {
+  const [before, now] = ['SERVICE-47', 'WATCHER-39'].map((rule) =>
+    sequential({ rule, code: 'notification-unexpected NodeDeleted' }),
+  )
+  t.deepEqual(
+    [racing(now!), now!].map((each) => report([each], baseline(t, [before!])).code),
+    [0, 1],
+  )
+})
+
 test('a race that passes is no reason to renew the baseline', (t) => {
   t.notRegex(report([racing(passes(name))], baseline(t, [racing(sequential())])).text, /renew/)
 })

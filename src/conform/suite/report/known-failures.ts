@@ -35,6 +35,9 @@ export class KnownFailures {
   }
 }
 
-/** Ignores the rule for a wrong Stat field, since the rule depends on which request happens to return the Stat first. */
+/** Ignores the rule for a wrong Stat field or a surplus notification, since it depends on which request or client happens to get it first. */
 const isSameMistake = (known: Failure, now: Failure): boolean =>
-  isSameWay(known, now.code?.startsWith('wrong-field stat ') === true ? { ...now, rule: known.rule } : now)
+  isSameWay(
+    known,
+    /^(wrong-field stat|notification-unexpected) /.test(now.code ?? '') ? { ...now, rule: known.rule } : now,
+  )

@@ -70,7 +70,8 @@ const isOfMulti = ({ example }: Cause): boolean =>
 
 /** One record, or one way of sending notifications, is one problem, whichever fields and events show it. */
 function identifyOutput({ rule, code = '', cause }: Deviation): string | undefined {
-  if (code.startsWith('notification-') && /^WATCHER-6[123]$/.test(rule)) return 'missed changes'
+  if (code.startsWith('notification-') && ['WATCHER-61', 'WATCHER-62', 'WATCHER-63'].includes(rule))
+    return 'missed changes'
   if (code.startsWith('notification-unexpected')) return cause?.replace(/\bNode\w+/, '')
   return /^(overtakes(?! ping)|wrong-field (refused|getACL|whoAmI)) /.exec(code)?.[0]
 }

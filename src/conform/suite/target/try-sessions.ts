@@ -1,4 +1,5 @@
 /** Smoke tests before the conformance cases: whether sessions can be resumed, and whether `closeSession` works. Each fault is then reported once. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { CreateMode, ErrorCode, openAcl } from '../../../../spec/vocabulary/index.js'
 import { askWithin } from '../ask-within.js'
 import type { Result } from '../result.js'
@@ -31,7 +32,8 @@ export const noResumption = 'sessions cannot be resumed on a new connection'
 
 /** SESSION-43: a failed case if the server resumes neither of two sessions. The cases report a rarer failure. */
 export async function tryResumption(address: Address, replyTimeout: number): Promise<Result | undefined> {
-  const answer = (await resume(address, replyTimeout)) && (await resume(address, replyTimeout))
+  const answer =
+    (await resume(address, replyTimeout, 0)) && (await resume(address, replyTimeout, closingTime))
   if (answer === undefined) return undefined
   const allowed = ['the same session (--without resumption skips the cases that need it)']
   const why = `a handshake for a live session gets ${answer}`
@@ -43,11 +45,12 @@ export async function tryResumption(address: Address, replyTimeout: number): Pro
   ])
 }
 
-/** Returns what the client gets instead of its session. */
-async function resume(address: Address, replyTimeout: number): Promise<string | undefined> {
+/** Returns what the client gets instead of its session. @param delay milliseconds in which the server can notice the first connection's end */
+async function resume(address: Address, replyTimeout: number, delay: number): Promise<string | undefined> {
   const first = await connect(address, undefined, replyTimeout)
   const { sessionId, passwd } = first
   first.destroy()
+  await sleep(Math.min(delay, first.response!.timeOut / 4))
   const again = await openTo(address).catch(() => undefined)
   if (again === undefined) return undefined
   const response = await withLimit(
