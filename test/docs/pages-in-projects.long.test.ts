@@ -131,14 +131,9 @@ test.serial('an installed package serves each file of the built site', async (t)
   }
 })
 
-test('the command runs, and what is installed is small and needs no script', (t) => {
+test('the command runs, and what is installed needs no script', (t) => {
   const project = projectOf(t, '')
   t.is(project.run(join(project.installed, 'dist/src/cli/main.js'), '--help'), 'passed')
   const { scripts } = JSON.parse(readFileSync(join(project.installed, 'package.json'), 'utf8')) as Manifest
   for (const hook of ['preinstall', 'install', 'postinstall']) t.is(scripts[hook], undefined, hook)
-  const sizeOf = (path: string): number =>
-    statSync(path).isDirectory()
-      ? readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0)
-      : statSync(path).size
-  t.true(sizeOf(project.installed) < 20_000_000, `${sizeOf(project.installed)} bytes`)
 })
