@@ -111,9 +111,9 @@ export const peerMutants: readonly PeerMutant[] = [
   },
   {
     id: 'proposed-members-not-stored',
-    file: learner,
-    find: 'if (config !== undefined && !this.isObserver)',
-    replace: 'if (false)',
+    file: 'src/server/ensemble/starting-lists.ts',
+    find: 'pending: isPending ? proposed : undefined',
+    replace: 'pending: undefined',
     rules: ['RECONFIGURATION-22'],
     only: 'RECONFIGURATION-22',
   },
