@@ -91,6 +91,10 @@ export function isEverywhere(host: string | undefined): host is undefined | '0.0
   return host === undefined || host === '0.0.0.0' || host === '::'
 }
 
+export function isLoopback(host: string): boolean {
+  return /^(localhost|127(\.\d{1,3}){3}|::1)$/i.test(host)
+}
+
 function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host
 }

@@ -2,7 +2,7 @@
 import { ErrorCode, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
 import { ConfigError } from './config-error.js'
 import { type EnsembleConfig, problemOf } from './ensemble-config.js'
-import { isEverywhere, type Member, parseMember } from './members.js'
+import { isEverywhere, isLoopback, type Member, parseMember } from './members.js'
 import { parseProperties, type Property } from './properties.js'
 import { greatestSid, readEnsemble } from './read-members.js'
 
@@ -119,10 +119,6 @@ function addressesOf({ quorum, election, client, secureClient }: Member): readon
     .filter((address) => address !== undefined)
     .filter(({ host }) => !isEverywhere(host) && !isLoopback(host))
   return [...quorum, ...election, ...forClients].map(({ host, port }) => `${host}:${port}`)
-}
-
-function isLoopback(host: string): boolean {
-  return /^(localhost|127(\.\d{1,3}){3}|::1)$/i.test(host)
 }
 
 function votersAmong(members: ReadonlyMap<unknown, Member | undefined>): number {

@@ -17,6 +17,7 @@ import {
   versionOf,
 } from '../config/ensemble-config.js'
 import type { Member } from '../config/members.js'
+import { agrees, isWildcard } from './compare-lists.js'
 import type { LoadedData, StoredLists } from './stored-lists.js'
 
 interface ConfigurationOptions {
@@ -81,6 +82,17 @@ export class Configuration {
   memberOf(sid: bigint): Member | undefined {
     const { current, first } = this
     return current.members.get(sid) ?? first.members.get(sid) ?? this.options.own
+  }
+
+  /** RECONFIGURATION-57: the line whose election port this server opens at its start. */
+  startingLine(sid: bigint): Member {
+    return this.options.files?.ownLine ?? this.memberOf(sid)!
+  }
+
+  /** RECONFIGURATION-57: whether `zoo.cfg` has a wildcard for this server. The active list may name a host that isn't local. */
+  listensEverywhere(sid: bigint): boolean {
+    const own = this.first.members.get(sid)
+    return own !== undefined && isWildcard(own)
   }
 
   get seenFile(): string | undefined {
@@ -169,12 +181,14 @@ export class Configuration {
    * RECONFIGURATION-55: the history of an established leader has a reconfig that the leader hasn't announced.
    * @param text the configuration of NEWLEADER
    */
-  reconcile(logged: EnsembleConfig, text: string): void {
+  reconcile(sid: bigint, logged: EnsembleConfig, text: string): void {
     if (versionOf(logged) <= versionOf(this.seen) || versionOf(logged) <= this.overridden) return
     const { files, isVersioned } = this.options
     const sent = text === '' ? undefined : this.read(text, 'the leader')
     const isStatic = !isVersioned && this.version === 0n
-    if (!isStatic && sent !== undefined && !hasSameVotes(sent, this.current)) this.take(logged)
+    // The history may be a copy of another ensemble's.
+    const isOwn = sent !== undefined && agrees(sid, [sent], [logged])
+    if (!isStatic && isOwn && !hasSameVotes(sent, this.current)) this.take(logged)
     else this.store(() => files?.override(versionOf(logged)))
   }
 

@@ -108,7 +108,7 @@ class MemberElection implements ElectionService {
   ) {
     const { sid, configuration, config, network } = options
     const logger = (this.logger = new LimitedLogger(options.logger, options.clock))
-    const own = configuration.memberOf(sid)!
+    const own = configuration.startingLine(sid)
     this.servers = serversOf(configuration)
     this.connections = new ElectionConnections({
       sid,
@@ -121,7 +121,7 @@ class MemberElection implements ElectionService {
       heard: (from, notification) => this.hear(from, notification),
       unreachable: (of) => this.tell({ type: 'UNREACHABLE', sid: of }),
     })
-    const onAllIPs = config.quorumListenOnAllIPs
+    const onAllIPs = config.quorumListenOnAllIPs || configuration.listensEverywhere(sid)
     this.port = new ElectionPort(
       { sid, onAllIPs, network, logger, clock: options.clock, attempts: config.electionPortBindRetry },
       this.connections,

@@ -105,9 +105,10 @@ export class LeaderService implements Role {
 
   /** Listens before it leads, because a learner stops trying after a rejected connection. */
   async start(): Promise<void> {
-    const { config, network, members, logger } = this.parts
+    const { config, configuration, network, members, logger } = this.parts
     const { ownQuorumAddresses: addresses, line } = members
-    const own = { kind: 'quorum', addresses, onAllIPs: config.quorumListenOnAllIPs, line } as const
+    const onAllIPs = config.quorumListenOnAllIPs || configuration.listensEverywhere(members.sid)
+    const own = { kind: 'quorum', addresses, onAllIPs, line } as const
     await this.parts.data.closeGap()
     try {
       this.ports = await openPorts(own, network, logger, (link) => this.links.accept(link))

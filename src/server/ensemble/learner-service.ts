@@ -221,7 +221,8 @@ export class LearnerService implements Role, LeaderListener {
   private established(epoch: number): void {
     const { clock, configuration, data, metrics } = this.parts
     const logged = data.loggedConfiguration
-    if (logged !== undefined) configuration.reconcile(logged, this.confirmedConfig ?? '')
+    if (logged !== undefined)
+      configuration.reconcile(this.parts.members.sid, logged, this.confirmedConfig ?? '')
     if (configuration.hasFailed) return
     const syncs = this.name === 'observing' ? metrics.observerSyncs : metrics.followerSyncs
     syncs.add(clock.elapsed() - this.began)

@@ -19,6 +19,12 @@ export interface ListFile {
 export const formatOwner = (sid: bigint, { quorum, election }: Member): string =>
   `server.${sid}=${memberText({ role: 'participant', quorum, election, client: undefined })}`
 
+/** The sid in a text of `formatOwner`. */
+export function parseOwner(owner = ''): bigint | undefined {
+  const sid = /^server\.(\d+)=/.exec(owner)?.[1]
+  return sid === undefined ? undefined : BigInt(sid)
+}
+
 export function formatListFile({ owner = '', list, history }: ListFile): string {
   const comments = [`of ${owner}`]
   if (history !== undefined)

@@ -5,9 +5,10 @@ import {
   hasSameServers,
   hasSameVotes,
   isFromReconfig,
+  verifierOf,
   versionOf,
 } from '../config/ensemble-config.js'
-import type { Member } from '../config/members.js'
+import { agrees, hasSameVoters, namesOtherServer } from './compare-lists.js'
 
 /** What a server finds at its start. */
 export interface FoundLists {
@@ -27,7 +28,7 @@ export interface FoundLists {
   readonly logged?: EnsembleConfig | undefined
 }
 
-/** What a server stores with its active list, to tell an edited `zoo.cfg` from a regenerated one. */
+/** What a server stores with its active list, to recognize a `zoo.cfg` that is generated again. */
 export interface ListHistory {
   /** The lists that this server had before, oldest first. */
   readonly earlier: readonly EnsembleConfig[]
@@ -38,10 +39,12 @@ export interface ListHistory {
 }
 
 export interface StartingLists {
-  readonly row: 'chosen' | 'new' | 'copied' | 'current' | 'edited' | 'static' | 'regenerated' | 'outdated'
+  readonly row: 'chosen' | 'edited' | 'static' | 'current' | 'stored'
   readonly active: EnsembleConfig
   readonly pending: EnsembleConfig | undefined
   readonly history: ListHistory
+  /** RECONFIGURATION-57: the list whose line for this server has the addresses to listen on. */
+  readonly listensBy: EnsembleConfig
 }
 
 /** `zoo.cfg` contradicts `newest`, which is one of the found lists. */
@@ -51,69 +54,124 @@ interface Contradiction {
 }
 
 export function decideLists(found: FoundLists): StartingLists | Contradiction {
+  const data = listsInData(found)
+  if (found.isChosen) return override('chosen', found, data)
+  return [found.listed, ...data.all].some(isFromReconfig)
+    ? decideAfterReconfig(found, data)
+    : decideFirstList(found, data)
+}
+
+/** The data's lists, oldest first. */
+interface DataLists {
+  readonly stored: readonly EnsembleConfig[]
+  /** A reconfig that is only in the log. Somebody else has written it, perhaps another ensemble. */
+  readonly logged: EnsembleConfig | undefined
+  readonly all: readonly EnsembleConfig[]
+  readonly newest: EnsembleConfig | undefined
+}
+
+function listsInData({ active, pending, logged: last, history }: FoundLists): DataLists {
+  const stored = [active, versionOf(pending) > versionOf(active) ? pending : undefined].filter(isPresent)
+  const isLater = versionOf(last) > history.overridden && versionOf(last) > versionOf(stored.at(-1))
+  const logged = isLater ? last : undefined
+  const all = [...stored, logged].filter(isPresent)
+  return { stored, logged, all, newest: all.at(-1) }
+}
+
+/** Without a reconfig, operators change the members by editing `zoo.cfg` (RECONFIGURATION-50). */
+function decideFirstList(found: FoundLists, data: DataLists): StartingLists {
+  const { sid, reconfigEnabled, listed, active, history } = found
+  const hasVersion = versionOf(listed) > 0n
+  if (data.newest === undefined || (hasVersion && versionOf(listed) >= versionOf(active)))
+    return keep('current', listed, found, data)
+  const isKnown = [...history.earlier, ...data.all].some((list) => hasSameServers(list, listed))
+  const isOutdated = hasVersion
+    ? agrees(sid, [listed], data.all, history.earlier)
+    : reconfigEnabled && isKnown
+  return isOutdated ? keep('stored', active ?? listed, found, data) : override('edited', found, data)
+}
+
+function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists | Contradiction {
   const { sid, reconfigEnabled, listed, listedNext, active, history } = found
-  const later = [found.pending, versionOf(found.logged) > history.overridden ? found.logged : undefined]
-    .filter((list) => list !== undefined)
-    .filter((list) => versionOf(list) > versionOf(active))
-  const inData = active === undefined ? later : [active, ...later]
-  const newest = findNewest(inData)
+  const { stored, logged, all, newest } = data
+  const isNewer = versionOf(listed) > versionOf(active)
+  if (newest === undefined || (isNewer && versionOf(listed) >= versionOf(newest)))
+    return keep('current', listed, found, data)
 
-  const keep = (row: StartingLists['row'], list: EnsembleConfig): StartingLists => {
-    const proposed = findNewest(listedNext === undefined ? later : [...later, listedNext])
-    const isPending = versionOf(proposed) > versionOf(list) && (reconfigEnabled || isFromReconfig(proposed))
-    return {
-      row,
-      active: list,
-      pending: isPending ? proposed : undefined,
-      history: { ...history, wasEnabled: reconfigEnabled },
-    }
-  }
-  const override = (row: StartingLists['row']): StartingLists => {
-    const overridden = versionOf(newest) > history.overridden ? versionOf(newest) : history.overridden
-    return {
-      row,
-      active: listed,
-      pending: undefined,
-      history: { earlier: [], overridden, wasEnabled: reconfigEnabled },
-    }
-  }
+  const contradicted = { row: 'contradicted', newest } as const
+  const ours = [listed, listedNext].filter(isPresent)
+  const isStoredOwn = agrees(sid, ours, stored, history.earlier)
+  const isNewestOwn =
+    logged === undefined
+      ? isStoredOwn
+      : agrees(sid, ours, [logged]) || (isStoredOwn && agrees(sid, stored, [logged]))
+  if (!isNewestOwn) return contradicted
 
-  if (found.isChosen) return override('chosen')
-  if (newest === undefined) return keep('new', listed)
-
-  const servers = [...listed.members.values(), ...(listedNext?.members.values() ?? [])]
-  if (versionOf(listed) <= versionOf(newest) && !sharesAddress(servers, [...inData, ...history.earlier]))
-    return override('copied')
-
-  if (versionOf(listed) > 0n && versionOf(listed) >= versionOf(active)) return keep('current', listed)
-
+  const hasVersion = versionOf(listed) > 0n
+  const hasListedVoters = (list: EnsembleConfig) => hasSameVoters(sid, listed, list)
   const isEarlier = history.earlier.some((list) => hasSameServers(list, listed))
-  const isKnown = isEarlier || inData.some((list) => hasSameServers(list, listed))
-  if (versionOf(listed) === 0n) {
-    if (!inData.some(isFromReconfig) && !(reconfigEnabled && isKnown)) return override('edited')
-    const isChanged = history.wasEnabled || !isEarlier
-    if (!reconfigEnabled && isChanged && inData.every((list) => hasSameVotes(list, listed)))
-      return override('static')
-  }
+  const isChanged = history.wasEnabled || !isEarlier
+  if (!hasVersion && !reconfigEnabled && isChanged && all.every(hasListedVoters))
+    return override('static', found, data)
 
-  if (isKnown) return keep('regenerated', active ?? listed)
+  const isEqual = hasVersion && versionOf(listed) === versionOf(active) && hasSameVotes(listed, active!)
+  if (isNewer || isEqual) return keep('current', listed, found, data)
+  // Apache has changed the members since this server stored them, and the operator confirms the change.
+  if (logged !== undefined && stored.at(-1) === active && active !== undefined && hasListedVoters(logged))
+    return keep('current', logged, found, data)
 
-  const others = [...listed.members].flatMap(([of, member]) => (of === sid ? [] : [member]))
+  const kept = active ?? listed
+  const isOutdated =
+    isEarlier ||
+    all.some(hasListedVoters) ||
+    (reconfigEnabled && namesOtherServer(sid, ours, [...history.earlier, ...all]))
   // RECONFIGURATION-48 would hide the log of a server that may have acknowledged writes as a voter.
-  const hidesLog = active === undefined && votes(sid, newest) && !votes(sid, listed)
-  if (reconfigEnabled && sharesAddress(others, inData) && !hidesLog) return keep('outdated', active ?? listed)
-
-  return { row: 'contradicted', newest }
+  const hidesLog = logged !== undefined && votes(sid, logged) && !votes(sid, kept)
+  // The added servers would follow without a vote, so every write would depend on one disk.
+  const growsByRestart = !hasVersion && all.every((list) => votesAlone(sid, list)) && !votesAlone(sid, listed)
+  if (!isOutdated || (stored.length > 0 && !isStoredOwn) || hidesLog || growsByRestart) return contradicted
+  // RECONFIGURATION-57: a copy on a machine that the ensemble has left can't listen on the stored address.
+  const listensBy = namesOtherServer(sid, ours, all) ? listed : kept
+  return { ...keep('stored', kept, found, data), listensBy }
 }
 
-const findNewest = (lists: readonly EnsembleConfig[]): EnsembleConfig | undefined =>
-  lists.find((list) => lists.every((other) => versionOf(other) <= versionOf(list)))
-
-const votes = (sid: bigint, { members }: EnsembleConfig): boolean => members.get(sid)?.role === 'participant'
-
-function sharesAddress(servers: readonly Member[], lists: readonly EnsembleConfig[]): boolean {
-  const addressesOf = ({ quorum, election }: Member) =>
-    [...quorum, ...election].map(({ host, port }) => `${host.toLowerCase()} ${port}`)
-  const known = new Set(lists.flatMap(({ members }) => [...members.values()].flatMap(addressesOf)))
-  return servers.flatMap(addressesOf).some((address) => known.has(address))
+/** RECONFIGURATION-52c */
+function keep(
+  row: StartingLists['row'],
+  active: EnsembleConfig,
+  { reconfigEnabled, listed, listedNext, history }: FoundLists,
+  { newest }: DataLists,
+): StartingLists {
+  const proposed = versionOf(listedNext) > versionOf(newest) ? listedNext : newest
+  const isPending = versionOf(proposed) > versionOf(active) && (reconfigEnabled || isFromReconfig(proposed))
+  return {
+    row,
+    active,
+    pending: isPending ? proposed : undefined,
+    history: { ...history, wasEnabled: reconfigEnabled },
+    listensBy: listed,
+  }
 }
+
+/** RECONFIGURATION-52b */
+function override(
+  row: StartingLists['row'],
+  { reconfigEnabled, listed, history }: FoundLists,
+  { newest }: DataLists,
+): StartingLists {
+  const overridden = versionOf(newest) > history.overridden ? versionOf(newest) : history.overridden
+  return {
+    row,
+    active: listed,
+    pending: undefined,
+    history: { earlier: [], overridden, wasEnabled: reconfigEnabled },
+    listensBy: listed,
+  }
+}
+
+const isPresent = (list: EnsembleConfig | undefined) => list !== undefined
+
+const votes = (sid: bigint, list: EnsembleConfig): boolean => verifierOf(list).isVoter(sid)
+
+const votesAlone = (sid: bigint, list: EnsembleConfig): boolean =>
+  votes(sid, list) && verifierOf(list).voters.size === 1

@@ -6,21 +6,14 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { assert } from '../../core/assert.js'
 import { lastCounter, makeZxid } from '../../core/tree/zxid.js'
-import { ConfigError } from '../config/config-error.js'
-import {
-  configText,
-  type EnsembleConfig,
-  hasSameServers,
-  hasSameVotes,
-  isFromReconfig,
-  serversText,
-  versionOf,
-} from '../config/ensemble-config.js'
+import type { ConfigError } from '../config/config-error.js'
+import { configText, type EnsembleConfig, hasSameServers, versionOf } from '../config/ensemble-config.js'
 import { isEverywhere, type Member } from '../config/members.js'
 import { type Disk, inFolder } from '../storage/disk.js'
 import { reasonOf, StorageError } from '../storage/errors.js'
 import { replaceFileSync } from '../storage/replace-file.js'
 import { formatListFile, formatOwner, type ListFile, parseListFile } from './list-file.js'
+import { describeOverride, refuseLists } from './list-refusal.js'
 import { decideLists, type FoundLists, type ListHistory, type StartingLists } from './starting-lists.js'
 
 export const listFiles = {
@@ -64,6 +57,8 @@ export class StoredLists {
   /** The lists that a restart would find, once `open` has returned. */
   active: EnsembleConfig
   pending: EnsembleConfig | undefined
+  /** RECONFIGURATION-57: the line whose addresses this server opens at its start. */
+  ownLine: Member
   private history: ListHistory = { earlier: [], overridden: 0n, wasEnabled: false }
   private owner: string
   /** The text of each file, to skip writes that change nothing. */
@@ -73,6 +68,7 @@ export class StoredLists {
 
   constructor(private readonly options: StoredListsOptions) {
     this.active = options.listed
+    this.ownLine = options.own
     this.owner = formatOwner(options.sid, options.own)
     this.copies = options.reconfigEnabled ? options.copies : undefined
   }
@@ -88,7 +84,7 @@ export class StoredLists {
 
   /** RECONFIGURATION-53, for messages. */
   get howToChoose(): string {
-    return `put its lines server.N into ${this.options.listedIn}, without dynamicConfigFile, create the empty file ${this.pathOf(listFiles.chosen)}, and start again`
+    return `put its lines server.N into ${this.options.listedIn}, without dynamicConfigFile, ${describeOverride(this.pathOf(listFiles.chosen))}`
   }
 
   /** RECONFIGURATION-52: the lists of a start. It changes no file. Throws {@link ConfigError} for a contradiction. */
@@ -97,15 +93,6 @@ export class StoredLists {
     const decided = decideLists(found)
     if (decided.row !== 'contradicted') return decided
     throw this.contradiction(found, decided.newest)
-  }
-
-  /** RECONFIGURATION-52: a standalone server can't follow stored lists. Throws {@link ConfigError} if they would apply. */
-  checkStandalone(): void {
-    const found = this.find(undefined)
-    const decided = decideLists(found)
-    const lists = decided.row === 'contradicted' ? [decided.newest] : [decided.active, decided.pending]
-    const other = lists.find((list) => isFromReconfig(list) && !hasSameVotes(list!, found.listed))
-    if (other !== undefined) throw this.contradiction(found, other)
   }
 
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
@@ -117,10 +104,11 @@ export class StoredLists {
     const reached = makeZxid(acceptedEpoch, acceptedEpoch === 0 ? 0 : lastCounter)
     this.history = { ...history, overridden: history.overridden < reached ? history.overridden : reached }
     this.active = active
+    this.ownLine = decided.listensBy.members.get(this.options.sid) ?? this.options.own
     // A killed server may have renamed a file that isn't durable yet.
     if (this.written.size > 0) this.change(listFiles.active, () => disk.fsyncFolder(dataDir))
     // RECONFIGURATION-52: a pending list stays until the newer active one of `zoo.cfg` is stored.
-    if (row === 'current' && pending === undefined) this.writeActive(active)
+    if (row === 'current' && pending === undefined && versionOf(active) > 0n) this.writeActive(active)
     if (pending === undefined) this.dropSeen()
     else this.writePending(pending)
     if (this.written.size > 0 || this.overridden > 0n || versionOf(active) > 0n) this.writeActive(active)
@@ -189,37 +177,28 @@ export class StoredLists {
     }
   }
 
-  private contradiction(found: FoundLists, newest: EnsembleConfig): ConfigError {
-    const { listed, listedIn, dataDir } = this.options
-    const place =
-      newest === found.active
+  private contradiction({ active, pending }: FoundLists, found: EnsembleConfig): ConfigError {
+    const { sid, listed, listedIn, dataDir } = this.options
+    const foundIn =
+      found === active
         ? this.pathOf(listFiles.active)
-        : newest === found.pending
+        : found === pending
           ? this.pendingFile
           : `the data of ${dataDir}`
-    return new ConfigError(
-      `${listedIn} lists ${serversText(listed)}, but configuration ${versionOf(newest).toString(16)} in ${place} has ${serversText(newest)}. ` +
-        `To rejoin that ensemble, list the latter servers in ${listedIn}${newest.members.has(this.options.sid) ? '' : ', with this one and reconfigEnabled=true'}. ` +
-        `To use another list, first make sure that the latter servers can't form a quorum beside it; then ${this.howToChoose}`,
-    )
+    return refuseLists({ sid, listed, listedIn, found, foundIn, overrideFile: this.pathOf(listFiles.chosen) })
   }
 
   private report({ row, active }: StartingLists): void {
-    const { listed, listedIn, dataDir, logger } = this.options
+    const { listed, listedIn, logger } = this.options
     if (row === 'chosen')
       logger.warn(
         {},
         `${this.pathOf(listFiles.chosen)} makes the servers of ${listedIn} the members; the file is removed`,
       )
-    else if (row === 'copied')
-      logger.warn(
-        {},
-        `the members in ${dataDir} have no address in common with those of ${listedIn}: the data counts as a copy from another ensemble, whose members are ignored`,
-      )
     else if (!hasSameServers(active, listed))
       logger.warn(
         {},
-        `the members are ${configText(active).replaceAll('\n', ' ')}, from ${this.pathOf(listFiles.active)}, and not those of ${listedIn}. To leave that ensemble for another list, ${this.howToChoose}`,
+        `the members are ${configText(active).replaceAll('\n', ' ')}, from ${this.pathOf(listFiles.active)}, and not those of ${listedIn}. To leave that ensemble for another list, ${this.howToChoose}. Risk: if the stored members can still form a quorum, there are two ensembles`,
       )
   }
 

@@ -9,9 +9,17 @@ import { decodeText } from '../../../base/text/decode-text.js'
 import type { ServerConfig } from '../../config/config.js'
 import { ConfigError } from '../../config/config-error.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
-import { configText, type EnsembleConfig, versionOf } from '../../config/ensemble-config.js'
+import {
+  configText,
+  type EnsembleConfig,
+  isFromReconfig,
+  verifierOf,
+  versionOf,
+} from '../../config/ensemble-config.js'
 import type { Member } from '../../config/members.js'
 import type { ReadConfig } from '../../config/read-config.js'
+import { parseOwner } from '../../ensemble/list-file.js'
+import { refuseLists } from '../../ensemble/list-refusal.js'
 import { type ListCopies, listFiles, readListFile, StoredLists } from '../../ensemble/stored-lists.js'
 import { reasonOf } from '../../storage/errors.js'
 import { replaceFileSync } from '../../storage/replace-file.js'
@@ -40,7 +48,7 @@ export function listsOnDisk(
   })
 }
 
-/** RECONFIGURATION-52: throws ConfigError if a member with stored lists would run standalone by mistake. */
+/** RECONFIGURATION-56: throws ConfigError if a member would run standalone beside the voters of a reconfig. */
 export function checkStandalone(
   { config, alone, membersFile, places }: ReadConfig,
   zooCfg: string | undefined,
@@ -52,8 +60,25 @@ export function checkStandalone(
     throw new ConfigError(
       `${membersFile} lists no server, but ${stored} has this server's ensemble; copy its lines server.N there, or remove the line dynamicConfigFile to run standalone`,
     )
-  for (const sid of alone?.members.keys() ?? [])
-    listsOnDisk(sid, alone!, zooCfg, config, logger).checkStandalone()
+  const { dataDir } = config
+  const files = [listFiles.active, listFiles.pending].flatMap((name) => {
+    const file = readListFile(disk, dataDir, name)
+    return file === undefined ? [] : [{ ...file, path: resolve(dataDir, name) }]
+  })
+  const [sid = parseOwner(files[0]!.owner)] = alone?.members.keys() ?? []
+  const shared = files.findLast(({ list }) => [...verifierOf(list).voters].some((voter) => voter !== sid))
+  const overrideFile = resolve(dataDir, listFiles.chosen)
+  if (shared !== undefined && files.some(({ list }) => isFromReconfig(list)) && !existsSync(overrideFile)) {
+    const listedIn = zooCfg ?? 'the environment'
+    throw refuseLists({
+      sid,
+      listed: alone,
+      listedIn,
+      found: shared.list,
+      foundIn: shared.path,
+      overrideFile,
+    })
+  }
   logger.warn(
     {},
     `${stored} belongs to a member of an ensemble, but this server runs standalone: that ensemble won't get its writes`,
@@ -114,7 +139,7 @@ class ConfigurationFolder implements ListCopies {
       const dynamic = `${file}.dynamic.${versionOf(list).toString(16)}`
       replaceKeepingMode(dynamic, dynamicFileText(list))
       const zooCfg = decodeText(readFileSync(file), file)
-      if (!/^\s*dynamicConfigFile/m.test(zooCfg)) copyFileSync(file, `${file}.bak`)
+      if (!/^\s*dynamicConfigFile/m.test(zooCfg)) backUp(file)
       replaceKeepingMode(file, withDynamicFile(zooCfg, dynamic, own))
       this.hasFirstList = false
       if (own !== undefined) rmSync(joiningOf(file), { force: true })
@@ -147,6 +172,12 @@ const joiningOf = (zooCfg: string): string => `${zooCfg}.joining`
 
 const readList = (file: string): EnsembleConfig | undefined =>
   existsSync(file) ? readConfigText(decodeText(readFileSync(file), file), file) : undefined
+
+/** The copy gets the original's mode, so an earlier one may be read-only. */
+function backUp(zooCfg: string): void {
+  rmSync(`${zooCfg}.bak`, { force: true })
+  copyFileSync(zooCfg, `${zooCfg}.bak`)
+}
 
 /** The old file may have passwords, and be readable for this server alone. */
 function replaceKeepingMode(path: string, text: string): void {
