@@ -34,6 +34,8 @@ export interface MemberView {
   configuration(): readonly Figure[]
   /** The ensemble's configuration as text. */
   readonly membership: string
+  /** Its voters, if they may surprise the operator. */
+  readonly otherVoters: string | undefined
   /** The sizes of its proposals, while it leads. */
   readonly proposalSizes: Sizes | undefined
 }
@@ -88,6 +90,7 @@ export class ServerInspection implements Inspection {
   watchSummary = () => this.state.watches.summary()
   ephemerals = () => [...this.state.tree.ephemerals]
   membership = () => this.location.member?.membership
+  otherVoters = () => this.location.member?.otherVoters
   proposalSizes = () => this.location.member?.proposalSizes
   sessionsByExpiry = () => (this.core.context.parts.replication.leads ? this.sessions.byExpiry() : undefined)
   sessionTimeouts = () => this.sessions.entries().sort(([a], [b]) => (a < b ? -1 : 1))

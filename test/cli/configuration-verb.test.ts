@@ -1,10 +1,18 @@
 /** `zoospec configuration`: what a `zoo.cfg` would do, without a server. */
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { main as configuration } from '../../src/cli/configuration/configuration-verb.js'
+import { freePorts } from '../../src/base/io/free-ports.js'
+import { silent } from '../../src/base/platform/logger.js'
+import { serverSettings } from '../../src/cli/serve/server-settings.js'
+import { connect } from '../../src/client/io/connect.js'
+import { configText } from '../../src/server/config/ensemble-config.js'
+import { startMember } from '../../src/server/io/member.js'
 import { temporaryFolder } from '../support/folders.js'
+import { list } from '../support/member-lists.js'
 import { secured } from '../support/secured-server.js'
+import { until } from '../support/until.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 async function check(file: string) {
@@ -64,4 +72,86 @@ test('the check reports ignored access control lists, and reads the line of a me
   const [failed, secure] = await check(file)
   t.is(failed, 1)
   t.regex(secure, /\nssl\.keyStore\.location is missing/)
+})
+
+test('RECONFIGURATION-52: the check decides as a start does, by the log too, and changes no file', async (t) => {
+  const place = temporaryFolder(t)
+  const [file, dataDir] = [join(place, 'zoo.cfg'), join(place, 'data')]
+  const ports = await freePorts(9)
+  const line = (sid: number, role = 'participant') =>
+    `server.${sid}=127.0.0.1:${ports[3 * sid - 3]}:${ports[3 * sid - 2]}:${role};127.0.0.1:${ports[3 * sid - 1]}`
+  const common = [`dataDir=${withSlashes(dataDir)}`, 'initLimit=20', 'syncLimit=20', 'preAllocSize=64']
+  const write = (...lines: string[]) => writeFileSync(file, [...common, ...lines].join('\n'))
+  const start = () => {
+    const { config, ensemble } = serverSettings(file, {})
+    return startMember({ config, ensemble: ensemble!, sid: 1n, logger: silent })
+  }
+  const files = () =>
+    readdirSync(dataDir, { recursive: true, encoding: 'utf8' }).map((name) => {
+      const { size, mtimeMs } = statSync(join(dataDir, name))
+      return [name, size, mtimeMs]
+    })
+  const verdict = async () => {
+    const before = files()
+    const [code, text] = await check(file)
+    t.deepEqual(files(), before)
+    return `${code} ${text}`
+  }
+
+  mkdirSync(dataDir)
+  writeFileSync(join(dataDir, 'myid'), '1')
+  write('reconfigEnabled=true', 'standaloneEnabled=false', 'skipACL=yes', line(1))
+  const server = await start()
+  t.teardown(() => server.kill())
+  await until('it leads', () => server.core !== undefined)
+  const client = await connect(`127.0.0.1:${server.port}`)
+  await client.reconfigure({ join: [line(2, 'observer')] })
+  await client.close()
+  t.regex(await verdict(), /^0 [^]*the members are .*observer/)
+  await server.stop()
+
+  write(line(1), line(3))
+  t.regex(await verdict(), /^1 .*but configuration \w+ in \S+ensemble\.active has .* First compare/)
+  rmSync(join(dataDir, 'ensemble.active'))
+  const refusal = await verdict()
+  t.regex(
+    refusal,
+    /^1 .*but configuration \w+ in the data of .*Risk: .*run `touch .*ensemble\.override.*Risk: /,
+  )
+  const { message } = await t.throwsAsync(start())
+  t.true(refusal.includes(message.replaceAll('the environment', file)))
+
+  // A crash has interrupted the installation of an empty leader's snapshot, which replaces the log.
+  const snapshot = join(dataDir, 'version-2/snapshot.0')
+  renameSync(snapshot, join(dataDir, 'version-2/installing.snapshot.0'))
+  t.regex(await verdict(), /^0 .*0 warnings/)
+  renameSync(join(dataDir, 'version-2/installing.snapshot.0'), snapshot)
+
+  writeFileSync(join(dataDir, 'ensemble.override'), '')
+  t.regex(await verdict(), /^0 .*ensemble\.override makes the servers/)
+  writeFileSync(join(dataDir, 'myid'), '2')
+  t.regex(await verdict(), /^1 .*myid holds "2"/)
+  rmSync(join(dataDir, 'myid'))
+  t.regex(await verdict(), /^1 .*myid can't be read/)
+})
+
+test('RECONFIGURATION-52: the check refuses a standalone server beside the voters of a reconfig', async (t) => {
+  const place = temporaryFolder(t)
+  const file = join(place, 'zoo.cfg')
+  const code = async (stored: string, ...lines: string[]) => {
+    writeFileSync(
+      join(place, 'ensemble.active'),
+      `# of server.1=server1:2888:3888\n${configText(list(stored))}\n`,
+    )
+    writeFileSync(file, [`dataDir=${withSlashes(place)}`, 'clientPort=2181', ...lines].join('\n'))
+    return (await check(file))[0]
+  }
+  for (const lines of [[], ['server.1=other:2888:3888']]) {
+    t.is(await code('1 2 3 @1.5', ...lines), 1)
+    t.is(await code('2 @1.5', ...lines), 1)
+    t.is(await code('1 2o @1.5', ...lines), 0)
+    t.is(await code('1 2 3 @1.0', ...lines), 0)
+  }
+  writeFileSync(join(place, 'ensemble.override'), '')
+  t.is(await code('1 2 3 @1.5'), 0)
 })

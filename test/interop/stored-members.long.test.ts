@@ -63,11 +63,7 @@ async function logged(ensemble: ChangingEnsemble, sid: number, pattern: RegExp):
 
 /** Stops a server, and creates the file that its log names. */
 async function choose(ensemble: ChangingEnsemble, sid: number, problem: string): Promise<void> {
-  const [file] = await logged(
-    ensemble,
-    sid,
-    new RegExp(`${problem}.* create the empty file (\\S+), and start again`),
-  )
+  const [file] = await logged(ensemble, sid, new RegExp(`${problem}.* run \`touch (\\S+)\`, and start again`))
   await ensemble.kill(sid)
   writeFileSync(file!, '')
 }
@@ -116,7 +112,7 @@ withApache(
     const [servers] = await logged(
       ensemble,
       1,
-      /zoo\.cfg lists server\.1=\S+ but configuration \w+ in the data of \S+ has (.*)\. To rejoin/,
+      /zoo\.cfg lists server\.1=\S+ but configuration \w+ in the data of \S+ has (.*?)\. First compare/,
     )
     t.is(servers, [1, 2, 3].map((sid) => ensemble.line(sid)).join(' '))
     await ensemble.kill(1)
@@ -164,10 +160,9 @@ withApache(
     await ensemble.kill(1)
     ensemble.start(2, [2])
     await logged(ensemble, 2, /but configuration/)
-    t.regex(
-      runCli(['configuration', pathOf(ensemble, 2, 'zoo.cfg')]).stdout,
-      /but configuration \w+ in \S+ensemble\.active has/,
-    )
+    const checked = runCli(['configuration', pathOf(ensemble, 2, 'zoo.cfg')])
+    t.regex(checked.stdout, /but configuration \w+ in \S+ensemble\.active has/)
+    t.is(checked.status, 1)
     await choose(ensemble, 2, 'but configuration')
     ensemble.start(2, [2])
     await assertMembers(t, ensemble, 2)
@@ -203,6 +198,8 @@ test.serial('RECONFIGURATION-53: a member becomes standalone only by an operator
   await ensemble.kill(2, 3)
   writeFileSync(other, settings.replace(pointer, 'clientPortAddress=127.0.0.1'))
   ensemble.start(2)
+  await choose(ensemble, 2, 'lists no server, but configuration')
+  ensemble.start(2)
   await until('it serves alone', async () => (await ensemble.mode(2)) === 'standalone')
   writeFileSync(file, readFileSync(`${file}.bak`, 'utf8').replace('standaloneEnabled=false', ''))
   ensemble.start(1)
@@ -213,7 +210,7 @@ test.serial('RECONFIGURATION-53: a member becomes standalone only by an operator
 })
 
 withApache(
-  'RECONFIGURATION-52: folders that are copied to a test ensemble don’t contact the original one',
+  'RECONFIGURATION-52: copied folders start only with an override, and never contact the original ensemble',
   async (t) => {
     const original = await grown(t, 'zoospec', 'zoospec', 'apache')
     const copy = await ChangingEnsemble.of(['apache', 'zoospec', 'zoospec'])
@@ -233,6 +230,10 @@ withApache(
         recursive: true,
         filter: (file) => !file.endsWith('.lock'),
       })
+    }
+    for (const sid of [2, 3]) {
+      copy.start(sid, [1, 2, 3])
+      await choose(copy, sid, 'If the data is a copy')
     }
     for (const sid of [1, 2, 3]) copy.start(sid, [1, 2, 3])
     await assertMembers(t, copy, 1, 2, 3)
@@ -295,5 +296,33 @@ test.serial(
         `\n${ensemble.line(2, 'observer')}`,
       ),
     )
+  },
+)
+
+test.serial(
+  'RECONFIGURATION-57: a server returns at other ports, and status shows the voters that count',
+  async (t) => {
+    const ensemble = await grown(t, 'zoospec', 'zoospec', 'zoospec', 'zoospec')
+    await ensemble.kill(3)
+    for (const port of ensemble.line(3).split(':').slice(1, 3)) {
+      const occupant = createServer((socket) => socket.destroy()).listen(Number(port), '127.0.0.1')
+      t.teardown(() => void occupant.close())
+    }
+    await ensemble.move(3, 'client', 'quorum', 'election')
+    await ensemble.untilServing(1, 2)
+    await ensemble.reconfig(1, { vote: [3] })
+    ensemble.start(3, [1, 2, 3])
+    await assertMembers(t, ensemble, 1, 2, 3)
+
+    ensemble.start(4, [1, 2, 3, 4])
+    await ensemble.untilServing(1, 2, 3, 4)
+    const status = (sid: number) => runCli(['status', String(ensemble.clientPort(sid))])
+    t.like(status(4), {
+      status: 0,
+      stdout: 'follower\n',
+      stderr: 'Voters: 1, 2, 3; zoo.cfg had 1, 2, 3, 4 at the start; this server has no vote\n',
+    })
+    t.is(status(1).stderr, 'Voters: 1, 2, 3; zoo.cfg had 1 at the start\n')
+    t.is(status(3).stderr, '')
   },
 )

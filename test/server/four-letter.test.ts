@@ -46,6 +46,7 @@ const server: Inspection = {
     ['tickTime', 2000],
   ],
   membership: () => undefined,
+  otherVoters: () => undefined,
   proposalSizes: () => undefined,
   environment: () => [['os.name', 'Linux']],
   measureFiles: async () => {},

@@ -1,26 +1,25 @@
 /** `zoospec configuration`: prints the keys of `zoo.cfg`, from the table that reads them, or checks a file. */
-import { resolve } from 'node:path'
 import { TlsError } from '../../base/tls/tls-settings.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { ConfigError } from '../../server/config/config-error.js'
-import { acceptsTls, type ServerConfig } from '../../server/config/config.js'
+import { acceptsTls } from '../../server/config/config.js'
 import { configurationPage } from '../../server/config/configuration-page.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { clientSasl } from '../../server/io/client-sasl.js'
-import { silent } from '../../base/platform/logger.js'
-import { findOwnLine, listsOnDisk } from '../../server/io/disk/configuration-files.js'
-import { readSid } from '../../server/io/member.js'
+import { checkStandalone, findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
+import { StorageError } from '../../server/storage/errors.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { serverSettings } from '../serve/server-settings.js'
+import { checkMembers } from './check-members.js'
 
 export const syntax = defineSyntax({
   usage: 'configuration [zoo.cfg]',
   about: `Prints the reference of zoo.cfg, docs/configuration.md. With a file, it validates the file, its certificates and its JAAS file
-without starting a server, and prints the warnings and errors.
+without starting a server, and prints the warnings and errors. For a member it also reads the data, and compares the lists of members.
 Exit codes: 0: a server would start with it; 1: it would not; 2: wrong arguments.`,
   positional: { max: 1 },
   flags: {},
@@ -54,36 +53,32 @@ async function checkSettings(file: string, environment: Environment): Promise<Co
   const warn = (_: object, message: string): void => void warnings.push(message)
   const logger = { debug() {}, info() {}, warn, error: warn }
   try {
-    const { config, ...read } = serverSettings(file, environment)
+    const read = serverSettings(file, environment)
+    const { config, ensemble } = read
     warnings.push(...read.warnings)
     reportOpenAccess(config, logger)
-    if (read.ensemble !== undefined) warnings.push(...takeOwnLine(config, read, read.ensemble, file))
+    if (ensemble === undefined) checkStandalone(read, file, logger)
+    const sid = ensemble && checkMembers(read, ensemble, file, environment, logger)
+    if (sid !== undefined) warnings.push(...takeOwnLine(read, ensemble!, sid, file))
     const { sslQuorum, portUnification, tls, quorumTls } = config
     if (acceptsTls(config)) await TlsContext.load(tls, logger)
     if (sslQuorum || portUnification) await TlsContext.load(quorumTls, logger)
     await clientSasl(config, logger)
     return { warnings, error: undefined }
   } catch (error) {
-    if (error instanceof ConfigError || error instanceof TlsError) return { warnings, error: error.message }
+    if (error instanceof ConfigError || error instanceof StorageError || error instanceof TlsError)
+      return { warnings, error: error.message }
     throw error
   }
 }
 
-/** Copies the client ports of the member's `server.N` line into `config`. @returns warnings, also for an unusable `myid` or stored list */
+/** Copies the client ports of the member's `server.N` line into `config`. @returns warnings */
 function takeOwnLine(
-  config: ServerConfig,
-  { membersFile, places }: Pick<ReadConfig, 'membersFile' | 'places'>,
+  { config, membersFile, places }: ReadConfig,
   ensemble: EnsembleConfig,
+  sid: bigint,
   file: string,
 ): readonly string[] {
-  let sid: bigint
-  try {
-    sid = readSid(resolve(config.dataDir), ensemble, membersFile, file)
-    listsOnDisk(sid, ensemble, file, config, silent).decide()
-  } catch (error) {
-    if (error instanceof ConfigError) return [error.message]
-    throw error
-  }
   const name = `server.${sid}`
   const place = places.get(name) ?? membersFile
   takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file, config.dataDir)! }, places)

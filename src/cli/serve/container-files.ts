@@ -99,32 +99,40 @@ export function writeZooCfg(
   }
 }
 
-/**
- * Writes a member's number from a variable, or `fallback`, where `dataDir` has none. Throws {@link ConfigError} for a number
- * that no server of the ensemble has.
- */
+/** A member's number from a variable, or `fallback`. Throws {@link ConfigError} for a number that no server of the ensemble has. */
+export function findGivenSid(
+  environment: Environment,
+  { members }: EnsembleConfig,
+  fallback?: string,
+): bigint | undefined {
+  const own = ownNumber(environment)
+  const given = own?.number ?? fallback
+  if (given === undefined) return undefined
+  if (/^\d+$/.test(given) && members.has(BigInt(given))) return BigInt(given)
+  throw new ConfigError(
+    `${own?.from ?? 'ZOO_MY_ID'} is ${own === undefined ? 'missing' : `"${given}"`}; expected the number of this server: ${[...members.keys()].join(', ')}`,
+  )
+}
+
+/** Writes the number of {@link findGivenSid} where `dataDir` has none. Throws {@link ConfigError}. */
 export function writeMyid(
   environment: Environment,
   dataDir: string,
-  { members }: EnsembleConfig,
+  ensemble: EnsembleConfig,
   logger: Logger,
   fallback?: string,
 ): void {
-  const own = ownNumber(environment)
-  const name = own?.from
-  const given = own?.number ?? fallback
-  if (given === undefined) return
   const file = join(dataDir, 'myid')
   if (existsSync(file)) {
+    const own = ownNumber(environment)
+    if (own === undefined) return
     const kept = readFileSync(file, 'utf8').trim()
-    if (name !== undefined && given !== kept)
-      logger.warn({ file }, `${name} is ${given}, but ${file} holds ${kept}, which is used`)
+    if (own.number !== kept)
+      logger.warn({ file }, `${own.from} is ${own.number}, but ${file} holds ${kept}, which is used`)
     return
   }
-  if (!/^\d+$/.test(given) || !members.has(BigInt(given)))
-    throw new ConfigError(
-      `${name ?? 'ZOO_MY_ID'} is ${name === undefined ? 'missing' : `"${given}"`}; expected the number of this server: ${[...members.keys()].join(', ')}`,
-    )
+  const given = findGivenSid(environment, ensemble, fallback)
+  if (given === undefined) return
   try {
     makeFolder(dataDir)
     writeFileSync(file, `${given}\n`)

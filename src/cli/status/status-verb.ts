@@ -19,6 +19,7 @@ export const syntax = defineSyntax({
   zoo.cfg                  the file that it was started with
   http://127.0.0.1:8080    its admin server
 Without SERVER it queries the local server of zoospec serve: the port from the container's variables, or else 2181.
+If the counted voters differ from those of its zoo.cfg, it prints both to stderr.
 Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not answer, or the arguments are wrong.`,
   positional: { max: 1 },
   flags: {
@@ -53,6 +54,9 @@ export async function main(
     finding.kind === 'alive' ? finding.reason : flags.details ? finding.answer.trimEnd() : finding.mode
   output.write(`${text}\n`)
   if (flags.details && 'details' in finding) output.write(`${finding.details}\n`)
+  // Scripts compare the output with a mode.
+  if (!flags.details && finding.kind === 'mode' && finding.voters !== undefined)
+    errors.write(`Voters: ${finding.voters}\n`)
   // A read-only server has no quorum either.
   const serves = finding.kind === 'mode' && finding.mode !== 'read-only'
   return serves || flags.alive ? 0 : 1

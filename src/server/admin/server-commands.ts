@@ -129,7 +129,7 @@ function serverStats(server: Inspection): Fields {
     min: Number(figures.get('min_client_response_size')),
     max: Number(figures.get('max_client_response_size')),
   })
-  const proposals = server.proposalSizes()
+  const [proposals, voters] = [server.proposalSizes(), server.otherVoters()]
   return {
     version: server.version(),
     read_only: server.mode() === readOnlyMode,
@@ -156,6 +156,7 @@ function serverStats(server: Inspection): Fields {
     client_response: responses,
     ...(proposals === undefined ? {} : { proposal_stats: sizes(proposals) }),
     node_count: server.nodeCount(),
+    ...(voters === undefined ? {} : { voters }),
   }
 }
 

@@ -46,9 +46,11 @@ export class MemberClients implements ClientPorts {
     this.ids = ids
     Object.assign(this, await openClientPorts(this.outside.listener, this.notServing, this.options.config))
     const { logger, sid, configuration } = this.options
-    const members = currentMembership(sid, configuration)
-    const quorumPorts = [...new Set(members.ownQuorumAddresses.map(({ port }) => port))]
-    const ports = { ...openPortsOf(this), quorumPorts, electionPorts: [...new Set(members.electionPorts)] }
+    const { quorum, election } = configuration.startingLine(sid)
+    const [quorumPorts, electionPorts] = [quorum, election].map((all) => [
+      ...new Set(all.map(({ port }) => port)),
+    ])
+    const ports = { ...openPortsOf(this), quorumPorts, electionPorts }
     logger.info({ sid: String(sid), ...ports, data: this.data.directory.folders.snapshots }, 'member starts')
   }
 
@@ -188,6 +190,9 @@ function memberView(config: ServerConfig, members: Membership, role: Role | unde
     ],
     get membership() {
       return members.configText
+    },
+    get otherVoters() {
+      return members.otherVoters
     },
     proposalSizes: role?.proposalSizes,
   }

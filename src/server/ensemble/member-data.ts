@@ -22,11 +22,9 @@ import { DataTree } from '../../core/tree/data-tree.js'
 import { lacks, markTree, type TreeMark } from '../../core/tree/tree-mark.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { counterOf, lastCounter, makeZxid, assertLater, assertAtMost } from '../../core/tree/zxid.js'
-import { configPath } from '../../core/tree/paths.js'
-import { ConfigError } from '../config/config-error.js'
-import { readConfigText } from '../config/dynamic-config.js'
 import type { EnsembleConfig } from '../config/ensemble-config.js'
 import { DataDirectory, type DataDirectoryOptions } from '../data-directory.js'
+import { findLoggedList } from './logged-list.js'
 
 /** Bytes of the log that are sent rather than a snapshot, however small that is. */
 const smallLog = 1 << 20
@@ -113,17 +111,7 @@ export class MemberData {
 
   /** The configuration of the last reconfig that is applied to the tree. */
   get loggedConfiguration(): EnsembleConfig | undefined {
-    const node = this.tree.get(configPath)
-    // RECONFIGURATION-61: a client's setData leaves another Stat.
-    if (node?.version !== -1 || counterOf(node.mzxid) === 0n) return undefined
-    try {
-      const list = readConfigText(Buffer.from(node.data ?? []).toString(), configPath)
-      return list.version === node.mzxid ? list : undefined
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error
-      this.options.logger.warn({}, `${error.message}; ignored`)
-      return undefined
-    }
+    return findLoggedList(this.tree, this.options.logger)
   }
 
   /** Appends a transaction to the log; `role` learns when it is durable. @returns its size in bytes */

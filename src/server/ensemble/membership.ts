@@ -23,6 +23,9 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
     get voterCount() {
       return verifierOf(configuration.active).voters.size
     },
+    get otherVoters() {
+      return describeOtherVoters(sid, configuration)
+    },
     get configText() {
       return configText(configuration.active)
     },
@@ -34,6 +37,13 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
       return withSharedNames((active.members.get(of) ?? seen.members.get(of))?.quorum ?? [])
     },
   }
+}
+
+function describeOtherVoters(sid: bigint, { active, first }: Configuration): string | undefined {
+  const [counted, listed] = [active, first].map((list) => [...verifierOf(list).voters].join(', '))
+  const isUnlisted = !active.members.has(sid)
+  if (counted === listed && !isUnlisted) return undefined
+  return `${counted}; zoo.cfg had ${listed} at the start${isUnlisted ? '; this server has no vote' : ''}`
 }
 
 /** `seen` is the proposed configuration, or else `active`. `now` needs a quorum of `active`, and `both` a quorum of each. */

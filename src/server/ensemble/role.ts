@@ -34,6 +34,8 @@ export interface Membership {
   readonly configVersion: Zxid
   /** How many servers vote. */
   readonly voterCount: number
+  /** The voters, and those of `zoo.cfg`; undefined if they are the same, and this server is a member. */
+  readonly otherVoters: string | undefined
   readonly electionPorts: readonly number[]
   /** This server's line in `zoo.cfg`, for messages. */
   readonly line: string

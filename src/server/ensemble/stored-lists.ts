@@ -95,6 +95,11 @@ export class StoredLists {
     throw this.contradiction(found, decided.newest)
   }
 
+  /** Decides like `open`, and warns of what that would do. It changes no file. */
+  preview(logged: EnsembleConfig | undefined): void {
+    this.report(this.decide(logged))
+  }
+
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
   open({ logged, acceptedEpoch }: LoadedData): void {
     const { disk, dataDir, listed } = this.options
@@ -193,7 +198,7 @@ export class StoredLists {
     if (row === 'chosen')
       logger.warn(
         {},
-        `${this.pathOf(listFiles.chosen)} makes the servers of ${listedIn} the members; the file is removed`,
+        `${this.pathOf(listFiles.chosen)} makes the servers of ${listedIn} the members, and counts for one start`,
       )
     else if (!hasSameServers(active, listed))
       logger.warn(

@@ -40,7 +40,7 @@ export function* describeServer(server: Inspection, withConnections: boolean): G
     yield* describeConnections(server, true)
   }
   const { min, mean, max } = server.latency()
-  const sizes = server.proposalSizes()
+  const [sizes, voters] = [server.proposalSizes(), server.otherVoters()]
   yield [
     `Latency min/avg/max: ${min}/${javaDouble(mean)}/${max}`,
     `Received: ${server.received()}`,
@@ -51,6 +51,7 @@ export function* describeServer(server: Inspection, withConnections: boolean): G
     `Mode: ${server.mode()}`,
     `Node count: ${server.nodeCount()}`,
     ...(sizes === undefined ? [] : [`Proposal sizes last/min/max: ${sizes.last}/${sizes.min}/${sizes.max}`]),
+    ...(voters === undefined ? [] : [`Voters: ${voters}`]),
     '',
   ].join('\n')
 }

@@ -65,6 +65,8 @@ export interface Inspection {
   digests(): readonly ZxidDigest[]
   /** The figures of `metrics`, with types and labels for Prometheus. */
   families(): readonly Family[]
+  /** The counted voters and those of `zoo.cfg`, if they differ or this server follows without a vote. */
+  otherVoters(): string | undefined
   /** Sizes of a leader's proposals in bytes; -1 before the first. Undefined for other servers. */
   proposalSizes(): { readonly last: number; readonly min: number; readonly max: number } | undefined
   watchSummary(): { readonly connections: number; readonly paths: number; readonly total: number }

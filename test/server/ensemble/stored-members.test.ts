@@ -2,6 +2,9 @@
 // runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { silent } from '../../../src/base/platform/logger.js'
+import { configText } from '../../../src/server/config/ensemble-config.js'
+import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { replaceFileSync } from '../../../src/server/storage/replace-file.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'
 import { logMessagesTo } from '../../support/loggers.js'
@@ -252,4 +255,14 @@ test('RECONFIGURATION-52: a client’s setData of /zookeeper/config is no reconf
   members.boot(1, '1 2 3', false)
   await members.serve(1)
   t.is(members.sidsOf(1), '1 2 3')
+})
+
+test('RECONFIGURATION-55: a joiner doesn’t activate the reconfig of the ensemble from which its leader’s data was copied', (t) => {
+  const activeAfter = (logged: string) => {
+    const configuration = new Configuration(list('1x 2x 4x'), { isVersioned: true, logger: silent })
+    configuration.reconcile(4n, list(logged), configText(list('1x 2x 3x')))
+    return configuration.active
+  }
+  t.deepEqual(activeAfter('1 2 3 @1.5'), list('1x 2x 4x'))
+  t.deepEqual(activeAfter('1x 2x 3x @1.5'), list('1x 2x 3x @1.5'))
 })

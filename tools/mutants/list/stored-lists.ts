@@ -62,7 +62,7 @@ export const storedListMutants: readonly Mutant[] = [
   },
   {
     id: 'set-data-counts-as-reconfig',
-    file: 'src/server/ensemble/member-data.ts',
+    file: 'src/server/ensemble/logged-list.ts',
     find: 'node?.version !== -1 || ',
     replace: '',
     rules: ['RECONFIGURATION-52'],

@@ -7,6 +7,8 @@ export type Finding =
       readonly mode: string
       /** The server's whole answer. */
       readonly answer: string
+      /** The counted voters and those of `zoo.cfg`, if they differ. */
+      readonly voters: string | undefined
     }
   /** It answers, but a probe learns nothing of its mode. */
   | { readonly kind: 'alive'; readonly reason: string; readonly details?: string }

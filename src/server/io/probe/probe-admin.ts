@@ -17,7 +17,8 @@ export async function probeAdmin(
     return { kind: 'silent', reason: `no admin server answers at ${commands}: ${reasonOf(error)}` }
   }
   const mode = /"server_state"\s*:\s*"([^"]+)"/.exec(text)?.[1]
-  if (mode !== undefined) return { kind: 'mode', mode, answer: text }
+  const voters = /"voters"\s*:\s*"([^"]+)"/.exec(text)?.[1]
+  if (mode !== undefined) return { kind: 'mode', mode, answer: text, voters }
   if (text.includes(notServing)) return parseNotServing(text)
   const found = JSON.stringify(text.slice(0, 60))
   return { kind: 'silent', reason: `${commands} is no admin server of ZooKeeper: it answers ${found}` }

@@ -38,7 +38,7 @@ export async function probePort(probed: ProbedPort, timeout: number): Promise<Fi
 
 function findingOf({ answer, speaksTls, failure }: Conversation, where: string): Finding {
   const mode = /^Mode: (.+)$/m.exec(answer)?.[1]
-  if (mode !== undefined) return { kind: 'mode', mode, answer }
+  if (mode !== undefined) return { kind: 'mode', mode, answer, voters: /^Voters: (.+)$/m.exec(answer)?.[1] }
   if (answer.includes(notServing)) return parseNotServing(answer)
   if (answer.includes('not in the whitelist'))
     return { kind: 'alive', reason: `${where} doesn't answer srvr; expected it in 4lw.commands.whitelist` }

@@ -1,0 +1,65 @@
+/** RECONFIGURATION-52 for `zoospec configuration`: takes the decision of a member's start, and changes no file. */
+import { existsSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { type Logger, silent } from '../../base/platform/logger.js'
+import type { ServerConfig } from '../../server/config/config.js'
+import { ConfigError } from '../../server/config/config-error.js'
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import type { Environment } from '../../server/config/environment/environment.js'
+import type { ReadConfig } from '../../server/config/read-config.js'
+import { findLoggedList } from '../../server/ensemble/logged-list.js'
+import { listsOnDisk } from '../../server/io/disk/configuration-files.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { nodeCompression as compression } from '../../server/io/disk/node-compression.js'
+import { readSid } from '../../server/io/member.js'
+import { DryRunDisk } from '../../server/storage/dry-run-disk.js'
+import { foldersOf, makeFolders } from '../../server/storage/folders.js'
+import { recover } from '../../server/storage/recovery.js'
+import { treeOptions } from '../../server/tree-options.js'
+import { findGivenSid } from '../serve/container-files.js'
+
+/**
+ * Throws ConfigError or StorageError if the member wouldn't start.
+ * @returns its sid; undefined if this machine has neither its number nor its data
+ */
+export function checkMembers(
+  { config, membersFile }: ReadConfig,
+  ensemble: EnsembleConfig,
+  file: string,
+  environment: Environment,
+  logger: Logger,
+): bigint | undefined {
+  const dataDir = resolve(config.dataDir)
+  const hasMyid = existsSync(join(dataDir, 'myid'))
+  const hasData = existsSync(foldersOf(dataDir, null).snapshots)
+  let sid = hasMyid ? undefined : findGivenSid(environment, ensemble)
+  try {
+    sid ??= readSid(dataDir, ensemble, membersFile, file)
+  } catch (error) {
+    // People check a file before they set up its machine.
+    if (hasMyid || hasData || !(error instanceof ConfigError)) throw error
+    logger.warn({}, `${error.message}; so this server's line and data are not checked`)
+    return undefined
+  }
+  if (!existsSync(dataDir)) return sid
+  const lists = listsOnDisk(sid, ensemble, file, config, logger)
+  lists.preview(hasData ? readLoggedList(config) : undefined)
+  return sid
+}
+
+function readLoggedList(config: ServerConfig): EnsembleConfig | undefined {
+  const folders = foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir))
+  const disk = new DryRunDisk(new FileDisk())
+  if (config.dataDirAutocreate && !existsSync(folders.logs)) disk.makeFolder(folders.logs)
+  makeFolders(disk, folders, false)
+  const { tree } = recover({
+    disk,
+    compression,
+    folders,
+    tree: treeOptions(config, compression, silent),
+    trustEmpty: config.snapshotTrustEmpty,
+    // Its warnings would report repairs that didn't happen.
+    logger: silent,
+  })
+  return findLoggedList(tree, silent)
+}
