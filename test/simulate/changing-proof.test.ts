@@ -4,7 +4,7 @@ import test from 'ava'
 import { makeZxid } from '../../spec/broadcast/zxid.js'
 import type { ObservedMember } from '../../spec/proof/observed.js'
 import { drawSchedule, faultTypes } from '../../src/simulate/ensemble/draw-schedule.js'
-import { configTypes } from '../../src/simulate/ensemble/fault.js'
+import { configTypes, operatorTypes } from '../../src/simulate/ensemble/fault.js'
 import { AbstractState } from '../../src/simulate/ensemble/oracle/abstract-state.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
@@ -20,7 +20,8 @@ test.serial('PROOF-55: the comparison follows reconfigs to the end of a run, und
   const drawn = Array.from({ length: seeds }, (_, at) =>
     drawSchedule(firstSeed(seeds) + at, { ...size, observers: 1, duration: 30_000 }, [
       ...faultTypes(),
-      ...configTypes,
+      // The proof excludes overrides and static lists.
+      ...configTypes.filter((type) => !operatorTypes.includes(type)),
     ]),
   )
   for (const schedule of [changes, ...drawn]) {

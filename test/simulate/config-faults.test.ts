@@ -5,7 +5,12 @@ import { ErrorCode, OpCode } from '../../spec/vocabulary/index.js'
 import { MemberValidator } from '../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { drawSchedule, withSomeChanges } from '../../src/simulate/ensemble/draw-schedule.js'
-import { configTypes, type Schedule, type TimedFault } from '../../src/simulate/ensemble/fault.js'
+import {
+  configTypes,
+  operatorTypes,
+  type Schedule,
+  type TimedFault,
+} from '../../src/simulate/ensemble/fault.js'
 import { SpecOrder } from '../../src/simulate/ensemble/oracle/spec-order.js'
 import { type RunOptions, runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
@@ -191,7 +196,10 @@ test('every eighth seed adds faults of configurations to its other faults, and a
   const [fourth, eighth] = [4, 8].map((seed) => withSomeChanges(drawSchedule(seed, long, ['crash'])))
   const typesIn = ({ faults }: Schedule) =>
     configTypes.filter((type) => faults.some(({ fault }) => fault.type === type))
-  t.deepEqual([typesIn(fourth!), typesIn(eighth!)], [[], configTypes])
+  t.deepEqual(
+    [typesIn(fourth!), typesIn(eighth!)],
+    [[], configTypes.filter((type) => !operatorTypes.includes(type))],
+  )
   t.deepEqual(
     eighth!.faults.filter(({ fault }) => !configTypes.includes(fault.type)),
     drawSchedule(8, long, ['crash', 'reconfigure']).faults,

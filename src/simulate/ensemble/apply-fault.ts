@@ -1,6 +1,13 @@
 /** The simulation's fault injector: applies one fault of a schedule to servers, network or clients, and schedules its repair. */
 import type { EnsembleClient } from './ensemble-client.js'
-import { type Fault, isLivenessFault, type LivenessFault, type OverloadFault } from './fault.js'
+import {
+  type Fault,
+  isLivenessFault,
+  isOperatorFault,
+  type LivenessFault,
+  type OperatorFault,
+  type OverloadFault,
+} from './fault.js'
 import { setRate } from './machine-clock.js'
 import { usualLatency } from './network.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
@@ -9,7 +16,7 @@ import type { SimulatedMember } from './simulated-member.js'
 /** A fault of one server's process, disk or clock. */
 type MachineFault = Exclude<
   Extract<Fault, { readonly sid: number }>,
-  { readonly type: 'isolate' } | LivenessFault | OverloadFault
+  { readonly type: 'isolate' } | LivenessFault | OperatorFault | OverloadFault
 >
 
 export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
@@ -29,6 +36,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   )
     return applyOverload(ensemble, fault)
   if (isLivenessFault(fault)) return applyLiveness(ensemble, fault, later)
+  if (isOperatorFault(fault)) return ensemble.operator!.apply(fault)
   if ('sid' in fault && fault.type !== 'isolate')
     return applyToMachine(ensemble.member(fault.sid), fault, later)
   switch (fault.type) {

@@ -3,6 +3,7 @@ import { digestOf } from '../../../spec/acl/acl-model.js'
 import { hierarchical, type QuorumSystem } from '../../../spec/quorum/quorum.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import { behaviourOf, type ServerConfig, sessionTimeouts } from '../../server/config/config.js'
+import { readConfigText } from '../../server/config/dynamic-config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 
 export const clientPort = 2181
@@ -20,6 +21,15 @@ export const changingKeys = {
 export function memberLine(sid: number, role: 'participant' | 'observer', isMoved = false): string {
   const ports = isMoved ? '2889:3889' : '2888:3888'
   return `server.${sid}=server${sid}:${ports}:${role};${clientPort}`
+}
+
+/** A list of version 0, with the usual addresses. */
+export function parseLines(voters: readonly number[], observers: readonly number[]): EnsembleConfig {
+  const lines = [
+    ...voters.map((sid) => memberLine(sid, 'participant')),
+    ...observers.map((sid) => memberLine(sid, 'observer')),
+  ]
+  return readConfigText(lines.join('\n'), 'zoo.cfg')
 }
 
 /** The first `voters` servers vote, and `others` overrides settings. Ticks are short, so that more happens in a run. */

@@ -1,5 +1,6 @@
 /** A simulated operator copies the active configuration to a server whose voters have all moved away (RECONFIGURATION-86). */
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import { machineOf } from './addresses.js'
 import { DurableData } from './oracle/durable-data.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
@@ -9,11 +10,12 @@ const interval = 20_000
 
 const durable = new DurableData()
 
-type EnsembleParts = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue'>
+type EnsembleParts = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue' | 'operator'>
 
 /** Checks the servers periodically, as long as the simulation runs. */
 export function copyFilesRegularly(ensemble: EnsembleParts): void {
   ensemble.queue.after(interval, () => {
+    ensemble.operator?.restartMisplaced()
     copyFiles(ensemble)
     copyFilesRegularly(ensemble)
   })
@@ -25,7 +27,8 @@ function copyFiles({ members, network }: EnsembleParts): void {
     const { kept, server } = member
     if (server?.isStarted !== true || server.core !== undefined) continue
     const active = newestActive(members)
-    const isLost = versionOf(active) > versionOf(kept.active) && !knowsAnyVoter(member, network)
+    const isNewer = versionOf(active) > versionOf(kept.active) && versionOf(active) > kept.overridden
+    const isLost = isNewer && !knowsAnyVoter(member, network)
     if (!isLost) continue
     member.crash('kill')
     member.zooCfg.install(active)
@@ -49,7 +52,9 @@ function knowsAnyVoter({ sid, kept }: SimulatedMember, network: SimulatedEnsembl
   return [kept.active, kept.pending].some((list) =>
     [...(list?.members ?? [])].some(
       ([of, { role, election }]) =>
-        of !== sid && role === 'participant' && election.some((address) => network.isOpen(address)),
+        of !== sid &&
+        role === 'participant' &&
+        election.some((address) => network.isOpen({ ...address, host: machineOf(address.host) })),
     ),
   )
 }

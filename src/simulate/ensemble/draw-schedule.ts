@@ -5,7 +5,17 @@ import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
 import { abusiveKinds, type AbusiveLoad, abusiveLoads } from '../overload/abusive-loads.js'
 import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
-import { configTypes, type Fault, isAboutMembers, type Schedule, type TimedFault } from './fault.js'
+import {
+  configTypes,
+  copyLists,
+  editedLists,
+  type Fault,
+  isAboutMembers,
+  operatorTypes,
+  spellings,
+  type Schedule,
+  type TimedFault,
+} from './fault.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** The parameters that all runs of a search share. */
@@ -305,6 +315,52 @@ const configKinds: readonly Kind[] = [
   lasting('disableReconfig', 1, server),
 ]
 
+const coin = (random: Random): boolean => random.below(2) === 0
+
+const operatorKinds: readonly Kind[] = [
+  once('editList', 12, ({ random, sid, for: span }) => ({
+    sid,
+    list: random.pick([...editedLists, 'current', 'current']),
+    pick: random.below(4),
+    spelling: random.pick([...spellings, 'same', 'respelled']),
+    file: random.pick(['zoo.cfg', 'zoo.cfg', 'dynamic'] as const),
+    reconfigEnabled: random.below(3) > 0,
+    ifRefused: random.pick(['list', 'override'] as const),
+    // Short stops leave time for reconfigs.
+    for: Math.round(span / 10),
+  })),
+  once('overrideMembers', 1, ({ random, size, sid }) => ({
+    voters: allSids(size).filter((each) => each === sid || coin(random)),
+  })),
+  once('copyData', 3, ({ random, size, sid, other }) => ({
+    from: random.pick([
+      [sid, sid, sid],
+      [sid, other, random.pick(allSids(size))],
+      [sid, other],
+    ]),
+    files: random.pick(['folder', 'version-2'] as const),
+    list: random.pick([...copyLists, 'kept']),
+    reconfigEnabled: coin(random),
+    override: random.below(3) === 0,
+  })),
+]
+
+function drawOperator(seed: number, size: Size, types: readonly Fault['type'][]): readonly TimedFault[] {
+  const random = new Random(seed, operatorStream)
+  const chosen = operatorKinds.filter(({ type }) => types.includes(type))
+  const faults = drawFaults(random, size, chosen, random.pick([1000, 3000, 8000]))
+  if (!types.includes('editList') || random.below(3) > 0) return faults
+  // A rolling restart returns all servers to static lists.
+  const begin = calm + random.below(size.duration)
+  const edit = { type: 'editList', list: 'current', pick: 0, spelling: 'same', file: 'zoo.cfg' } as const
+  const rolling = allSids(size).map((sid) => ({
+    at: begin + 500 * sid,
+    fault: { ...edit, sid, reconfigEnabled: false, ifRefused: 'list', for: 100 } as const,
+  }))
+  return [...faults, ...rolling.filter(({ at }) => at < size.duration)]
+}
+
+const operatorStream = 12
 const configStream = 9
 const changesStream = 4
 /** Milliseconds at the start without faults. */
@@ -318,7 +374,7 @@ export function withSomeChanges(schedule: Schedule): Schedule {
   const { seed, faults } = schedule
   const inherited = faults.filter(({ fault }) => isAboutMembers(fault))
   const others = faults.filter((each) => !inherited.includes(each))
-  const types = seed % 8 === 0 ? configTypes : []
+  const types = seed % 8 === 0 ? configTypes.filter((type) => !operatorTypes.includes(type)) : []
   const changes = inherited.length === 0 && seed % 4 === 0 ? drawChanges(seed, schedule, types) : inherited
   return { ...schedule, faults: withChanges(others, changes) }
 }
@@ -331,7 +387,7 @@ function drawChanges(seed: number, size: Size, types: readonly Fault['type'][]):
     changes.push({ at: Math.round(at), fault: drawMembers(random, size.servers + size.observers) })
     at += -Math.log(1 - random.part()) * every
   }
-  return [...changes, ...drawConfigFaults(seed, size, types)]
+  return [...changes, ...drawConfigFaults(seed, size, types), ...drawOperator(seed, size, types)]
 }
 
 function drawConfigFaults(seed: number, size: Size, types: readonly Fault['type'][]): readonly TimedFault[] {

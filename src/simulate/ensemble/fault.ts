@@ -95,12 +95,70 @@ export type ConfigFault =
     }
   /** A server restarts without `reconfigEnabled`, and later with it. */
   | { readonly type: 'disableReconfig'; readonly sid: number; readonly for: number }
+  | OperatorFault
+
+/** The acts of an operator, within the limits of RECONFIGURATION-56. */
+export type OperatorFault =
+  | ListEdit
+  /** All servers stop, and restart with these voters and `ensemble.override`. Nothing happens if that could lose a write. */
+  | { readonly type: 'overrideMembers'; readonly voters: readonly number[] }
+  | DataCopy
+
+export const editedLists = [
+  'first',
+  'stale',
+  'current',
+  'shorter',
+  'alone',
+  'demoted',
+  'longer',
+  'foreign',
+] as const
+export const spellings = ['same', 'respelled', 'ownRespelled', 'wildcard'] as const
+
+/** A server is killed, and restarts with another list in its `zoo.cfg`. */
+export interface ListEdit {
+  readonly type: 'editList'
+  readonly sid: number
+  readonly list: (typeof editedLists)[number]
+  /** Selects the `stale` list, counting back, or the server that a `shorter` one lacks. */
+  readonly pick: number
+  readonly spelling: (typeof spellings)[number]
+  /** A `dynamic` file keeps the version of the list that it is made from. */
+  readonly file: 'zoo.cfg' | 'dynamic'
+  readonly reconfigEnabled: boolean
+  /** The way out that the operator prefers. An override must also be safe. */
+  readonly ifRefused: 'list' | 'override'
+  readonly for: number
+}
+
+/** The number of machines in the second ensemble. */
+export const copyServers = 3
+export const copyLists = ['kept', 'new', 'alone', 'wildcard'] as const
+
+/** The second ensemble stops, and restarts with copies of data. */
+export interface DataCopy {
+  readonly type: 'copyData'
+  /** The source for each of its servers. Further servers start empty. */
+  readonly from: readonly number[]
+  readonly files: 'folder' | 'version-2'
+  /** Its `zoo.cfg` is `kept`, or written again. */
+  readonly list: (typeof copyLists)[number]
+  readonly reconfigEnabled: boolean
+  /** Whether the operator overrides at once, and not only after a refusal. */
+  readonly override: boolean
+}
+
+export const operatorTypes: readonly Fault['type'][] = ['editList', 'overrideMembers', 'copyData']
+
+export const isOperatorFault = (fault: Fault): fault is OperatorFault => operatorTypes.includes(fault.type)
 
 export const configTypes: readonly Fault['type'][] = [
   'loseConfig',
   'readOnlyConfig',
   'unwritableLists',
   'disableReconfig',
+  ...operatorTypes,
 ]
 
 /** The servers of a schedule with such a fault have `reconfigEnabled`. */

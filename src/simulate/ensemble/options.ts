@@ -69,6 +69,12 @@ export interface SimulatedMemberOptions {
   readonly stepped: (event: TraceEvent) => void
   /** Whether clients' requests and replies are traced too. */
   readonly tracesClients: boolean
+  /** An operator may edit its files before each start. */
+  readonly beforeStart?: () => void
+  /** Its server has started. */
+  readonly started?: () => void
+  /** Its server tries to connect to a machine. With this, hosts may have other spellings. */
+  readonly contacts?: ((machine: string) => void) | undefined
   /** The server has stopped on its own. */
   readonly failed: (sid: bigint, error: Error) => void
 }

@@ -43,6 +43,8 @@ export interface RunResult {
   readonly expired: number
   /** Changes of the members that the ensemble has accepted. */
   readonly reconfigurations: number
+  /** How often each kind of an operator's edits, copies, refusals and overrides has occurred. */
+  readonly operator: Readonly<Record<string, number>>
   /** From the end of the faults until everybody was served. */
   readonly recovery: number
   /** The steps of the servers' machines, with the faults that were active. */
@@ -84,6 +86,9 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     compareTrees(ensemble)
     compareSessions(ensemble)
     ensemble.recipes?.checkEnd()
+    const trouble = ensemble.operator?.second?.trouble
+    if (trouble !== undefined)
+      throw new Violation('RECONFIGURATION-53', `the ensemble with copied data doesn't serve: ${trouble}`)
     // Last, because a step outside the proof may be safe: a broken guarantee says more.
     const departure = ensemble.proof?.result.departure
     if (departure !== undefined) throw new Violation('PROOF-55', departure)
@@ -101,6 +106,7 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     readOnly: ensemble.reader?.validated ?? 0,
     expired: shared.expired,
     reconfigurations: ensemble.active.changes,
+    operator: ensemble.operator?.counts ?? {},
     recovery,
     reached: ensemble.reached.turns,
     proof: ensemble.proof?.result,

@@ -8,6 +8,9 @@ import { ConfigError, readConfig } from '../../server/config/read-config.js'
 import { configFile } from './config-file.js'
 import { drawnKeys, isOfGroups, logDir } from './draw-settings.js'
 import {
+  copyLists,
+  copyServers,
+  editedLists,
   type Fault,
   type Keys,
   isAboutMembers,
@@ -15,6 +18,7 @@ import {
   type LivenessPhase,
   type OverloadFault,
   type Schedule,
+  spellings,
   type TimedFault,
   type Timing,
 } from './fault.js'
@@ -54,6 +58,24 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   readOnlyConfig: { sid: 'sid', for: 'time' },
   unwritableLists: { sid: 'sid', lists: ['active', 'all'], for: 'time' },
   disableReconfig: { sid: 'sid', for: 'time' },
+  editList: {
+    sid: 'sid',
+    list: editedLists,
+    pick: 'place',
+    spelling: spellings,
+    file: ['zoo.cfg', 'dynamic'],
+    reconfigEnabled: 'boolean',
+    ifRefused: ['list', 'override'],
+    for: 'time',
+  },
+  overrideMembers: { voters: 'voters' },
+  copyData: {
+    from: 'sources',
+    files: ['folder', 'version-2'],
+    list: copyLists,
+    reconfigEnabled: 'boolean',
+    override: 'boolean',
+  },
   setClock: { sid: 'sid', ahead: 'number' },
   clockRate: { sid: 'sid', rate: 'rate', for: 'time' },
   loseClient: { client: 'place' },
@@ -71,7 +93,19 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   restartXids: { for: 'time' },
 }
 
-type Field = 'sid' | 'sids' | 'time' | 'count' | 'clients' | 'place' | 'number' | 'rate' | readonly string[]
+type Field =
+  | 'sid'
+  | 'sids'
+  | 'voters'
+  | 'sources'
+  | 'boolean'
+  | 'time'
+  | 'count'
+  | 'clients'
+  | 'place'
+  | 'number'
+  | 'rate'
+  | readonly string[]
 
 const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 
@@ -266,6 +300,23 @@ function problemOf(field: Field, value: unknown, { servers, observers }: Omit<Sc
       return isSid(value) ? undefined : `a server, 1 to ${all}`
     case 'sids':
       return Array.isArray(value) && value.every(isSid) ? undefined : `a list of servers, 1 to ${all}`
+    case 'voters':
+      return Array.isArray(value) &&
+        value.length > 0 &&
+        value.every(isSid) &&
+        new Set(value).size === value.length
+        ? undefined
+        : `one or more different servers, 1 to ${all}`
+    case 'sources':
+      // Empty servers must not be a quorum.
+      return Array.isArray(value) &&
+        value.every(isSid) &&
+        2 * value.length > copyServers &&
+        value.length <= copyServers
+        ? undefined
+        : `a list of 2 or ${copyServers} servers, 1 to ${all}`
+    case 'boolean':
+      return typeof value === 'boolean' ? undefined : 'true or false'
     case 'time':
       return isWhole(value) && value >= 0 ? undefined : 'milliseconds of 0 or more'
     case 'count':

@@ -3,7 +3,7 @@ import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedData } from '../../server/ensemble/role.js'
-import { readConfig } from '../../server/config/read-config.js'
+import { ConfigError, readConfig } from '../../server/config/read-config.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
 import { livenessKeys, tickTime as livenessTick } from '../liveness/bounds.js'
@@ -12,12 +12,14 @@ import { Overload } from '../overload/overload.js'
 import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { workloads } from '../recipes/workloads.js'
+import { isCopyHost } from './addresses.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
 import { refusesHandshakes } from './draw-settings.js'
 import { type EnsembleClient, type EnsembleClientOptions, requestedTimeouts } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import { isAboutMembers, type Keys, type Schedule } from './fault.js'
+import { Operator } from './operator.js'
 import type { EnsembleOptions } from './options.js'
 import { AbstractState } from './oracle/abstract-state.js'
 import { ActiveMembers, checkRefusal } from './oracle/active-members.js'
@@ -55,6 +57,8 @@ export class SimulatedEnsemble {
   readonly clients: EnsembleClient[] = []
   /** Changes the members, in the runs in which they change. */
   readonly administrator: Administrator | undefined
+  /** Edits the servers' `zoo.cfg` in those runs. */
+  readonly operator: Operator | undefined
   readonly story: Story
   /** The recipes that clients use instead of single requests. */
   readonly recipes: RecipesInUse | undefined
@@ -110,6 +114,7 @@ export class SimulatedEnsemble {
     const isReadOnly = chance.below(2) === 0
     const isChanging = schedule.faults.some(({ fault }) => isAboutMembers(fault))
     if (isChanging) this.administrator = new Administrator(password)
+    if (isChanging) this.operator = new Operator(this)
     const small = schedule.overload === true || liveness !== undefined ? drawLimits(seed) : undefined
     const keys = {
       ...small?.keys,
@@ -215,6 +220,9 @@ export class SimulatedEnsemble {
             schedule.settings && ((path) => this.validate(() => checkSnapshot(this.member(sid), path))),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: small === undefined && seed % clientsTraced === 0,
+          beforeStart: () => this.operator?.beforeStart(this.member(sid)),
+          started: () => this.operator?.started(this.member(sid)),
+          contacts: this.operator && ((machine) => this.checkContact(this.host(sid), machine)),
           failed: (of, error) => this.failed(of, error),
         }),
     )
@@ -238,6 +246,7 @@ export class SimulatedEnsemble {
   start(): void {
     for (const member of this.members) member.declareNew()
     for (const member of this.members) member.start()
+    this.operator?.second?.start()
     this.reader?.start()
     this.liveness?.watchOutages()
     for (let count = 0; count < this.schedule.clients; count++) this.addClient()
@@ -273,6 +282,19 @@ export class SimulatedEnsemble {
 
   host(sid: number): string {
     return this.hosts[sid - 1]!
+  }
+
+  /** Whether the last committed write is on a server's disk. */
+  hasAllWrites({ disk }: SimulatedMember): boolean {
+    return this.disks.holds(disk, this.commits.last)
+  }
+
+  /** RECONFIGURATION-56: no server of one ensemble contacts the other. */
+  checkContact(from: string, to: string): void {
+    if (isCopyHost(from) !== isCopyHost(to))
+      this.fail(
+        new Violation('RECONFIGURATION-56', `${from} connects to ${to}, which belongs to another ensemble`),
+      )
   }
 
   /** @param requests its requests, instead of the usual ones */
@@ -378,7 +400,12 @@ export class SimulatedEnsemble {
   private failed(sid: bigint, error: Error): void {
     this.reached.mayHaveTurned()
     const member = this.member(Number(sid))
-    this.validate(() => checkStop(member, error))
+    const { operator } = this
+    this.validate(() =>
+      operator !== undefined && error instanceof ConfigError
+        ? operator.refused(member, error)
+        : checkStop(member, error),
+    )
     this.queue.after(1000, () => member.startIfDown())
   }
 }

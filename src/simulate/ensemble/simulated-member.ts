@@ -5,7 +5,9 @@ import { setKey } from '../../server/config/read-config.js'
 import { foldersOf, makeFolders } from '../../server/storage/folders.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig } from '../../server/config/config.js'
-import { hasSameVotes } from '../../server/config/ensemble-config.js'
+import { ConfigError } from '../../server/config/config-error.js'
+import { hasSameVotes, versionOf } from '../../server/config/ensemble-config.js'
+import type { Member } from '../../server/config/members.js'
 import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
@@ -20,6 +22,7 @@ import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
 import { listFiles, StoredLists } from '../../server/ensemble/stored-lists.js'
 import type { Keys } from './fault.js'
+import { withSpellings } from './addresses.js'
 import { ClientPort } from './client-port.js'
 import { ConfigFolder } from './config-folder.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
@@ -115,7 +118,7 @@ export class SimulatedMember {
   }
 
   get reconfigEnabled(): boolean {
-    return this.options.config.reconfigEnabled === true && !this.isReconfigDisabled
+    return this.options.config.reconfigEnabled === true && !this.isReconfigDisabled && this.zooCfg.hasKey
   }
 
   /** Removes `reconfigEnabled` from its `zoo.cfg`, or puts it back. A running server is restarted. */
@@ -142,9 +145,10 @@ export class SimulatedMember {
 
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
-    const own = this.options.ensemble.members.get(sid)!
+    this.options.beforeStart?.()
     this.zooCfg.relistIfRemoved(Object.values(durable.lists(this.disk)))
     if (this.isReconfigDisabled && this.needsReconfigKey()) this.isReconfigDisabled = false
+    if (!this.reconfigEnabled) this.zooCfg.missWrites()
     this.kept = this.createLists()
     network.join(host)
     this.neededFile = undefined
@@ -169,7 +173,7 @@ export class SimulatedMember {
       isVersioned,
       logger,
       files: this.kept,
-      own,
+      own: this.ownLine,
     })
     watchProposals(this, configuration)
     this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
@@ -220,7 +224,9 @@ export class SimulatedMember {
       failed(sid, error as Error)
     }
     const started = () => {
-      if (this.server !== server || this.cutOff === undefined) return
+      if (this.server !== server) return
+      this.options.started?.()
+      if (this.cutOff === undefined) return
       this.cutOff = undefined
       this.options.synced?.()
     }
@@ -290,15 +296,24 @@ export class SimulatedMember {
 
   /** RECONFIGURATION-52: without the key, this start would be an operator's return to static lists, which is no fault. */
   private needsReconfigKey(): boolean {
-    if (this.zooCfg.isEdited) return true
+    if (this.zooCfg.isEdited && versionOf(this.zooCfg.active) === 0n) return true
     const { active } = durable.lists(this.disk)
     if (active === undefined || !hasSameVotes(active, this.zooCfg.active)) return false
-    return this.createLists().decide().row === 'static'
+    try {
+      return this.createLists().decide().row === 'static'
+    } catch (error) {
+      if (error instanceof ConfigError) return false
+      throw error
+    }
+  }
+
+  private get ownLine(): Member {
+    return this.zooCfg.active.members.get(this.sid) ?? this.options.ensemble.members.get(this.sid)!
   }
 
   private createLists(): StoredLists {
     const { zooCfg, disk } = this
-    const { sid, ensemble, config, logger = silent } = this.options
+    const { sid, config, logger = silent } = this.options
     return new StoredLists({
       disk,
       sid,
@@ -306,15 +321,16 @@ export class SimulatedMember {
       dataDir: config.dataDir ?? '/data',
       listed: zooCfg.active,
       listedIn: 'zoo.cfg',
-      own: ensemble.members.get(sid)!,
+      own: this.ownLine,
       reconfigEnabled: this.reconfigEnabled,
       copies: zooCfg.openCopies(() => this.isUp && this.disk === disk),
     })
   }
 
   private openNetwork(clock: MachineClock): { readonly network: PeerNetwork; readonly names?: NameCache } {
-    const { network, host, steering, ensemble, logger = silent } = this.options
+    const { network, host, steering, ensemble, contacts, logger = silent } = this.options
     const own = steering?.network(network.of(host)) ?? network.of(host)
+    if (contacts !== undefined) return { network: withSpellings(own, host, contacts) }
     if (network.names === undefined) return { network: own }
     const hosts = [...ensemble.members.values()].map(({ election }) => election[0]!.host)
     const names = new NameCache(network.names.newResolver(), () => hosts, clock, logger)

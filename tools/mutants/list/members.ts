@@ -6,8 +6,8 @@ const underFaults: readonly Mutant[] = [
   {
     id: 'regenerated-zoo-cfg-replaces-the-members',
     file: 'src/server/ensemble/starting-lists.ts',
-    find: "keep('regenerated', active ?? listed)",
-    replace: "override('regenerated')",
+    find: "keep('stored', kept, found, data)",
+    replace: "override('edited', found, data)",
     rules: ['RECONFIGURATION-52'],
   },
   {

@@ -25,15 +25,25 @@ interface Machine {
 export class ActiveMembers {
   /** The number of committed changes. */
   changes = 0
+  /** Whether an operator may have replaced a reconfig by a list of version 0 (RECONFIGURATION-52b). */
+  hasStaticLists = false
+  /** Each configuration that has been active, oldest first. */
+  readonly lists: EnsembleConfig[]
   private before: EnsembleConfig | undefined
-  /** All configurations that have become active after the first. */
-  private readonly later: EnsembleConfig[] = []
   /** Pending and previous configurations, each with the last write that needs its quorum (RECONFIGURATION-21). */
   private needed: { readonly config: EnsembleConfig; readonly until: Zxid }[] = []
   private lastProposed = 0n
 
   /** @param active at the start */
-  constructor(private active: EnsembleConfig) {}
+  constructor(private active: EnsembleConfig) {
+    this.lists = [active]
+  }
+
+  /** RECONFIGURATION-53: an operator has given all servers another list. */
+  replace(list: EnsembleConfig): void {
+    this.follow(list)
+    this.before = undefined
+  }
 
   /** Some server has appended a transaction to its log. */
   appended(transaction: Transaction): void {
@@ -60,7 +70,9 @@ export class ActiveMembers {
   leads(sid: bigint, active: EnsembleConfig): void {
     this.before = undefined
     const [found, known] = [reconfigOf(active), reconfigOf(this.active)]
-    if (found < known || (found === known && !hasSameVotes(active, this.active)))
+    // A static list has no place in the chain, so its votes alone must be right.
+    const isSame = found === known || (found === 0n && this.hasStaticLists)
+    if (isSame ? !hasSameVotes(active, this.active) : found < known)
       throw new Violation(
         'RECONFIGURATION-81',
         `server ${sid} leads with the configuration ${shown(active)}, but ${shown(this.active)} is active`,
@@ -87,13 +99,14 @@ export class ActiveMembers {
     const keepsLeader = ({ members }: EnsembleConfig) =>
       members.get(leader)?.role === 'participant' &&
       isDeepStrictEqual(members.get(leader)!.quorum, since.members.get(leader)?.quorum)
-    return this.later
+    return this.lists
+      .slice(1)
       .filter((config) => versionOf(config) >= versionOf(since))
       .some((config) => observes(config) !== observes(since) || !keepsLeader(config))
   }
 
   private follow(next: EnsembleConfig): void {
-    this.later.push(next)
+    this.lists.push(next)
     this.before = this.active
     this.active = next
   }

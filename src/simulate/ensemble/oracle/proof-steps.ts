@@ -215,7 +215,8 @@ export class ProofSteps {
     return this.result.departure !== undefined || this.result.excluded !== undefined
   }
 
-  private exclude(what: string): void {
+  /** Ends the comparison. */
+  exclude(what: string): void {
     if (!this.isOver) this.result.excluded = this.timed(what)
   }
 

@@ -1,0 +1,41 @@
+/** What a simulated operator does in a server's data directory. */
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import { listFiles, readListFile } from '../../server/ensemble/stored-lists.js'
+import type { SimulatedDisk } from '../simulated-disk.js'
+import { logDir } from './draw-settings.js'
+
+const dataDir = '/data'
+const versionDir = `${dataDir}/version-2`
+
+const has = (disk: SimulatedDisk, name: string): boolean => [...disk.paths].includes(`${dataDir}/${name}`)
+
+/** The active list that the next start will find, and a newer pending one. */
+export function readStored(disk: SimulatedDisk): readonly EnsembleConfig[] {
+  return [listFiles.active, listFiles.pending]
+    .filter((name) => has(disk, name))
+    .map((name) => readListFile(disk, dataDir, name)!.list)
+}
+
+export const isChosen = (disk: SimulatedDisk): boolean => has(disk, listFiles.chosen)
+
+/** RECONFIGURATION-53 */
+export function chooseList(disk: SimulatedDisk): void {
+  disk.makeFolder(dataDir)
+  disk.create(`${dataDir}/${listFiles.chosen}`).close()
+  disk.fsyncFolder(dataDir)
+}
+
+/** Replaces a stopped server's whole data directory, or only `version-2`. Logs from a `dataLogDir` join the snapshots. */
+export function copyData(from: SimulatedDisk, to: SimulatedDisk, files: 'folder' | 'version-2'): void {
+  const folder = files === 'folder' ? dataDir : versionDir
+  to.makeFolder(versionDir)
+  to.remove(folder)
+  for (const source of from.paths) {
+    const path = source.startsWith(`${logDir}/version-2/`) ? dataDir + source.slice(logDir.length) : source
+    if (!path.startsWith(`${folder}/`)) continue
+    to.create(path).append(from.read(source))
+    to.fsyncFile(path)
+  }
+  to.fsyncFolder(versionDir)
+  to.fsyncFolder(dataDir)
+}

@@ -1,0 +1,184 @@
+/**
+ * A simulated operator, who writes any list to a server's `zoo.cfg`, and follows the advice of a refusal. The exceptions of
+ * RECONFIGURATION-56 are the only limits. The operator finds them on the disks, and never asks the server's decision.
+ */
+import type { ConfigError } from '../../server/config/config-error.js'
+import { readConfigText } from '../../server/config/dynamic-config.js'
+import {
+  type EnsembleConfig,
+  hasSameServers,
+  hasSameVotes,
+  isFromReconfig,
+  verifierOf,
+  versionOf,
+} from '../../server/config/ensemble-config.js'
+import { machineOf } from './addresses.js'
+import { parseLines } from './config-file.js'
+import { chooseList, isChosen, readStored } from './data-folder.js'
+import { editList, mapHosts, withOwnAddresses, withOwnLine, withoutVersion } from './edit-list.js'
+import type { ListEdit, OperatorFault } from './fault.js'
+import { Violation } from './oracle/violation.js'
+import { SecondEnsemble } from './second-ensemble.js'
+import type { SimulatedEnsemble } from './simulated-ensemble.js'
+import type { SimulatedMember } from './simulated-member.js'
+
+export class Operator {
+  /** How often each kind of edit, copy, refusal and override has occurred. */
+  readonly counts: Record<string, number> = {}
+  /** Only in runs with copies. */
+  readonly second: SecondEnsemble | undefined
+  /** The edit of each stopped server. It is written just before the start, when the facts that limit it are final. */
+  private readonly planned = new Map<SimulatedMember, ListEdit>()
+  /** The lists for which the operator would rather override than write another list. */
+  private readonly insisted = new WeakSet<EnsembleConfig>()
+  /** The lists that a refusal has advised. */
+  private readonly advised = new WeakSet<EnsembleConfig>()
+  private readonly chosen = new Map<SimulatedMember, EnsembleConfig>()
+  /** The servers that are starting with a stored reconfig, and without an override. */
+  private readonly hadReconfig = new Set<SimulatedMember>()
+
+  constructor(private readonly ensemble: SimulatedEnsemble) {
+    if (ensemble.schedule.faults.some(({ fault }) => fault.type === 'copyData'))
+      this.second = new SecondEnsemble(ensemble, (what) => this.count(what))
+  }
+
+  apply(fault: OperatorFault): void {
+    if (fault.type === 'copyData') return this.second!.receive(fault)
+    if (fault.type === 'overrideMembers') return this.overrideAll(parseLines(fault.voters, []))
+    const member = this.ensemble.member(fault.sid)
+    member.crash('kill')
+    this.planned.set(member, fault)
+    this.ensemble.queue.after(fault.for, () => member.startIfDown())
+  }
+
+  beforeStart(member: SimulatedMember): void {
+    const { zooCfg } = member
+    const edit = this.planned.get(member)
+    this.planned.delete(member)
+    this.hadReconfig.delete(member)
+    // An override that no start has used yet would apply to any list.
+    if (isChosen(member.disk)) return zooCfg.write(this.chosen.get(member)!)
+    if (edit !== undefined) zooCfg.hasKey = edit.reconfigEnabled
+    const stored = readStored(member.disk)
+    if (!stored.some(isFromReconfig)) return this.keepMembers(member, stored[0])
+    this.hadReconfig.add(member)
+    if (edit !== undefined) this.write(member, edit, stored[0]!)
+    const isStatic = !zooCfg.hasKey && versionOf(zooCfg.active) === 0n
+    if (isStatic && stored.every((list) => hasSameVotes(list, zooCfg.active)))
+      this.forgetReconfigs(`server ${member.sid} may return to a static list`)
+  }
+
+  /** Only counts the outcome of a start. */
+  started(member: SimulatedMember): void {
+    if (!this.hadReconfig.delete(member)) return
+    if (!readStored(member.disk).some(isFromReconfig)) this.count('return to a static list')
+  }
+
+  /** Follows the advice of a refusal. Throws a {@link Violation} if the server had to start. */
+  refused(member: SimulatedMember, { message }: ConfigError): void {
+    const { sid, zooCfg } = member
+    const lines = /in [^=]* has (server\..*?)\. First compare/.exec(message)?.[1]
+    if (
+      lines === undefined ||
+      zooCfg.isMaintained ||
+      this.advised.has(zooCfg.active) ||
+      isChosen(member.disk)
+    )
+      throw new Violation(
+        'RECONFIGURATION-52',
+        `server ${sid} refuses a zoo.cfg that it has written or advised itself: ${message}`,
+      )
+    this.ensemble.story.add('operator', `server ${sid} refuses its zoo.cfg`)
+    if (this.insisted.has(zooCfg.active) && this.isRight(member)) {
+      this.count('refusal, then override')
+      return this.override(member, zooCfg.active)
+    }
+    this.count('refusal, then the advised list')
+    const found = readConfigText(lines.replaceAll(' ', '\n'), 'the refusal')
+    zooCfg.write(withOwnLine(sid, found))
+    zooCfg.hasKey ||= !found.members.has(sid)
+    this.advised.add(zooCfg.active)
+  }
+
+  /** A static list can give a server another address than the ensemble knows. Its next start corrects that. */
+  restartMisplaced(): void {
+    for (const member of this.ensemble.members) {
+      const { sid, server, kept } = member
+      if (server?.isStarted !== true || server.core !== undefined || versionOf(kept.active) > 0n) continue
+      if (hasSameServers(kept.active, withOwnAddresses(sid, kept.active, this.current))) continue
+      member.crash('kill')
+      member.start()
+    }
+  }
+
+  private get current(): EnsembleConfig {
+    return this.ensemble.active.lists.at(-1)!
+  }
+
+  /** The first exception: a server without a stored reconfig believes `zoo.cfg`, so that must have the members that it had. */
+  private keepMembers({ sid, zooCfg }: SimulatedMember, active: EnsembleConfig | undefined): void {
+    const { lists, hasStaticLists } = this.ensemble.active
+    if (!zooCfg.isEdited && (versionOf(zooCfg.active) > 0n || !hasStaticLists)) return
+    const had = withoutVersion(active ?? lists[0]!)
+    zooCfg.write(withOwnAddresses(sid, had, this.current))
+  }
+
+  private write(member: SimulatedMember, edit: ListEdit, active: EnsembleConfig): void {
+    const { lists } = this.ensemble.active
+    const list = editList(edit, lists)
+    // The second exception: a server believes a newer dynamic file, and the addresses in the file of its active list.
+    const isGenuine = lists.some((each) => each === list)
+    const hasOwnAddresses = edit.spelling === 'same' && edit.list !== 'foreign'
+    const isBelieved =
+      versionOf(list) > versionOf(active) || (versionOf(list) === versionOf(active) && !hasOwnAddresses)
+    const isDynamic = edit.file === 'dynamic' && versionOf(list) > 0n && (isGenuine || !isBelieved)
+    member.zooCfg.write(isDynamic ? list : withoutVersion(list))
+    if (edit.ifRefused === 'override' && !isDynamic) this.insisted.add(member.zooCfg.active)
+    this.count(`list ${edit.list}`)
+    this.count(`spelling ${edit.spelling}`)
+    this.count(isDynamic ? 'dynamic file' : 'lines in zoo.cfg')
+    this.count(edit.reconfigEnabled ? 'with reconfigEnabled' : 'without reconfigEnabled')
+  }
+
+  /** Whether `zoo.cfg` has the ensemble's members in some spelling, and the server knows of no other voters. */
+  private isRight({ sid, zooCfg, disk }: SimulatedMember): boolean {
+    const machinesOf = (list: EnsembleConfig) => mapHosts(withOwnLine(sid, list), machineOf)
+    return (
+      hasSameServers(machinesOf(zooCfg.active), machinesOf(this.current)) &&
+      readStored(disk).every((list) => hasSameVotes(list, this.current))
+    )
+  }
+
+  /** RECONFIGURATION-53: other voters are safe if all servers stop at once, and each new voter has every committed write. */
+  private overrideAll(list: EnsembleConfig): void {
+    const { members, active } = this.ensemble
+    const isReady = (member: SimulatedMember) =>
+      member.server?.core !== undefined &&
+      member.kept.pending === undefined &&
+      member.fullFiles === undefined &&
+      versionOf(member.kept.active) === versionOf(members[0]!.kept.active) &&
+      (!verifierOf(list).isVoter(member.sid) || this.ensemble.hasAllWrites(member))
+    if (!members.every(isReady)) return
+    this.count('override of all servers')
+    for (const member of members) member.crash('kill')
+    const all = members.reduce((lines, { sid }) => withOwnLine(sid, lines), list)
+    active.replace(all)
+    for (const member of members) this.override(member, all)
+    for (const member of members) member.start()
+  }
+
+  private override(member: SimulatedMember, list: EnsembleConfig): void {
+    this.forgetReconfigs(`an operator overrides the members of server ${member.sid}`)
+    this.chosen.set(member, list)
+    chooseList(member.disk)
+  }
+
+  private forgetReconfigs(why: string): void {
+    this.ensemble.active.hasStaticLists = true
+    this.ensemble.proof?.exclude(why)
+  }
+
+  private count(what: string): void {
+    this.counts[what] = (this.counts[what] ?? 0) + 1
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * A test ensemble in the network of a simulated one, whose data it receives. It has no clients. Its `zoo.cfg` never names the
+ * original, which is the third exception of RECONFIGURATION-56.
+ */
+import { Random } from '../../base/random/random.js'
+import { ConfigError } from '../../server/config/config-error.js'
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import { copyHost } from './addresses.js'
+import { parseLines } from './config-file.js'
+import { chooseList, copyData } from './data-folder.js'
+import { mapHosts, withWildcard } from './edit-list.js'
+import { copyServers, type DataCopy } from './fault.js'
+import { describe, Violation } from './oracle/violation.js'
+import type { SimulatedEnsemble } from './simulated-ensemble.js'
+import { isLeftOut, SimulatedMember } from './simulated-member.js'
+
+const firstStream = 200
+const sids = Array.from({ length: copyServers }, (_, at) => at + 1)
+
+const listOf = (voters: readonly number[]): EnsembleConfig =>
+  mapHosts(parseLines(voters, []), (_, sid) => copyHost(sid))
+
+export class SecondEnsemble {
+  private machines: readonly SimulatedMember[] = []
+  /** The machines that its present list has. */
+  private members: readonly SimulatedMember[] = []
+  private readonly overridden = new Set<SimulatedMember>()
+
+  constructor(
+    private readonly original: SimulatedEnsemble,
+    private readonly count: (what: string) => void,
+  ) {}
+
+  /** It runs before the first copy, so its servers have stored lists of their own. */
+  start(): void {
+    this.members = this.machines = sids.map((sid) => this.createMember(sid))
+    for (const member of this.members) member.start()
+  }
+
+  receive({ from, files, list, reconfigEnabled, override }: DataCopy): void {
+    const sources = from.map((sid) => this.original.member(sid))
+    // The files of a crashed server may need a repair first.
+    if (!sources.every(({ server }) => server?.isStarted === true)) return
+    for (const member of this.machines) member.crash('kill')
+    if (list !== 'kept') this.members = list === 'alone' ? this.machines.slice(0, 1) : this.machines
+    const lines = listOf(this.members.map(({ sid }) => Number(sid)))
+    this.overridden.clear()
+    for (const [at, member] of this.members.entries()) {
+      const { sid, zooCfg } = member
+      if (list !== 'kept') {
+        zooCfg.write(list === 'wildcard' ? withWildcard(sid, lines) : lines)
+        // With the key, the leader's first list replaces the others, and its wildcard with it.
+        zooCfg.hasKey = reconfigEnabled && list !== 'wildcard'
+      }
+      const source = sources[at]
+      if (source === undefined) member.wipe()
+      else copyData(source.disk, member.disk, files)
+      if (override && source !== undefined) this.override(member)
+      member.start()
+    }
+    this.count(`copy of ${files}, ${override ? 'with an override' : 'as it is'}`)
+    this.count(`copy with the list ${list}`)
+  }
+
+  /** Undefined if it has one leader, whom all its servers follow. */
+  get trouble(): string | undefined {
+    const leaders = this.members.filter(({ server }) => server?.mode === 'leading')
+    const serves = (member: SimulatedMember) =>
+      member.server?.core !== undefined || isLeftOut(member, leaders[0]!)
+    if (leaders.length === 1 && this.members.every(serves)) return undefined
+    return this.members.map(({ host, server }) => `${host} ${server?.mode ?? 'down'}`).join(', ')
+  }
+
+  private override(member: SimulatedMember): void {
+    this.overridden.add(member)
+    chooseList(member.disk)
+  }
+
+  private failed(member: SimulatedMember, error: Error): void {
+    const isAdvised = error instanceof ConfigError && error.message.includes('ensemble.override')
+    if (!isAdvised || this.overridden.has(member))
+      return this.original.fail(
+        new Violation('RECONFIGURATION-53', `${member.host} stops with copied data: ${describe(error)}`),
+      )
+    this.count('refusal of a copy, then override')
+    this.override(member)
+    this.original.queue.after(1000, () => this.members.includes(member) && member.startIfDown())
+  }
+
+  private createMember(sid: number): SimulatedMember {
+    const { original } = this
+    const { config, scale } = original.member(1).options
+    const ignore = () => {}
+    const member: SimulatedMember = new SimulatedMember({
+      sid: BigInt(sid),
+      host: copyHost(sid),
+      network: original.network,
+      random: new Random(original.schedule.seed, firstStream + sid),
+      ensemble: listOf(sids),
+      config: { ...config, dataLogDir: null, dbAutocreate: true },
+      scale,
+      appended: ignore,
+      committed: ignore,
+      established: ignore,
+      stepped: ignore,
+      tracesClients: false,
+      contacts: (machine) => original.checkContact(copyHost(sid), machine),
+      failed: (_, error) => this.failed(member, error),
+    })
+    return member
+  }
+}
