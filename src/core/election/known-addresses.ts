@@ -21,6 +21,8 @@ const localHostPattern = /^(0\.0\.0\.0|127\..*|localhost|::1?|(0:){7}[01])$/i
 export function seenFrom({ peer }: Link, { host, port }: PeerAddress): PeerAddress {
   const [, from] = /^(?:::ffff:)?(.+):\d+$/i.exec(peer) ?? []
   if (from === undefined || host === null || !localHostPattern.test(host)) return { host, port }
+  // On one machine, each loopback address can have another server, and all of them connect from 127.0.0.1.
+  if (host.startsWith('127.') && from.startsWith('127.')) return { host, port }
   return { host: from, port, names: [host, from] }
 }
 
