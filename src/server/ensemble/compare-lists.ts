@@ -15,17 +15,26 @@ export function agrees(sid: bigint, ours: Lists, theirs: Lists, earlier: Lists =
   const known = linesOf([...earlier, ...theirs])
   const shared = linesOf(ours).filter(([of]) => known.some(([other]) => other === of))
   const identifies = identifiesIn(theirs)
-  const isMember = (of: bigint) => of === sid || theirs.some(({ members }) => members.has(of))
-  return (
-    shared.every((line) => isWildcard(line[1]) || isAmong(line, known)) &&
-    shared.some((line) => isMember(line[0]) && isAmong(line, known, identifies))
+  // A list without other servers makes a copy contact nobody, so a former member is evidence enough.
+  const isAlone = linesOf(theirs).every(([of]) => of === sid)
+  const isMember = (of: bigint) => isAlone || of === sid || theirs.some(({ members }) => members.has(of))
+  const named = shared.flatMap((line) =>
+    isMember(line[0]) && isAmong(line, known, identifies) ? [line[0]] : [],
   )
+  // Where reconfigs use IP addresses, the name of an added server is in no earlier list.
+  if (named.includes(sid) && named.some((of) => of !== sid)) return true
+  return named.length > 0 && shared.every((line) => isWildcard(line[1]) || isAmong(line, known))
 }
 
 /** Whether `ours` have another server of `theirs`, with its number and an address that identifies a machine. */
 export function namesOtherServer(sid: bigint, ours: Lists, theirs: Lists): boolean {
   const [known, identifies] = [linesOf(theirs), identifiesIn(theirs)]
   return linesOf(ours).some((line) => line[0] !== sid && isAmong(line, known, identifies))
+}
+
+/** Whether a server of `ours` has an address of `theirs`, whatever its number and even if that is a wildcard. */
+export function sharesAddress(ours: readonly Member[], theirs: Lists): boolean {
+  return linesOf(theirs).some(([, other]) => ours.some((member) => hasAddressOf(member, other)))
 }
 
 /** Whether two lists have the same votes, and the same addresses for the other voters. */
@@ -35,13 +44,27 @@ export function hasSameVoters(sid: bigint, ours: EnsembleConfig, theirs: Ensembl
   return hasSameVotes(ours, theirs) && others.every((line) => isAmong(line, known))
 }
 
-export const isWildcard = ({ quorum }: Member): boolean => quorum.every(({ host }) => isEverywhere(host))
+export const hasAddressOf = (one: Member, other: Member): boolean =>
+  addressesOf(one).some((address) => addressesOf(other).some((each) => isSameAddress(each, address)))
+
+export const isWildcard = (member: Member): boolean =>
+  addressesOf(member).every(({ host }) => isEverywhere(host))
 
 type Line = readonly [sid: bigint, member: Member]
 
 const linesOf = (lists: Lists): readonly Line[] => lists.flatMap(({ members }) => [...members])
 
-const addressesOf = ({ quorum, election }: Member): readonly MemberAddress[] => [...quorum, ...election]
+const addressesOf = ({ quorum, election }: Member): readonly MemberAddress[] =>
+  [...quorum, ...election].map(({ host, port }) => ({ host: normalize(host), port }))
+
+/** Apache writes every group of an IPv6 address, such as `0:0:0:0:0:0:0:1` for `::1`. */
+function normalize(host: string): string {
+  const url = `http://[${host}]`
+  return host.includes(':') && URL.canParse(url) ? new URL(url).hostname.slice(1, -1) : host.toLowerCase()
+}
+
+const isSameAddress = (one: MemberAddress, other: MemberAddress): boolean =>
+  one.host === other.host && one.port === other.port
 
 /** Every machine has the wildcard and a loopback address. The latter still tells apart ensembles that run on one machine. */
 function identifiesIn(lists: Lists): (host: string) => boolean {
@@ -50,11 +73,13 @@ function identifiesIn(lists: Lists): (host: string) => boolean {
   return (host) => !isEverywhere(host) && (isLocal || !isLoopback(host))
 }
 
-function isAmong([sid, member]: Line, lines: readonly Line[], counts = (_host: string) => true): boolean {
+function isAmong(
+  [sid, member]: Line,
+  lines: readonly Line[],
+  counts: (host: string) => boolean = () => true,
+): boolean {
   const known = lines.flatMap(([of, other]) => (of === sid ? addressesOf(other) : []))
   return addressesOf(member).some(
-    ({ host, port }) =>
-      counts(host) &&
-      known.some((each) => each.port === port && each.host.toLowerCase() === host.toLowerCase()),
+    (address) => counts(address.host) && known.some((each) => isSameAddress(each, address)),
   )
 }

@@ -17,7 +17,7 @@ import {
   versionOf,
 } from '../config/ensemble-config.js'
 import type { Member } from '../config/members.js'
-import { agrees, isWildcard } from './compare-lists.js'
+import { agrees, hasAddressOf, isWildcard } from './compare-lists.js'
 import type { LoadedData, StoredLists } from './stored-lists.js'
 
 interface ConfigurationOptions {
@@ -38,6 +38,8 @@ export class Configuration {
   private readonly heard = new Map<bigint, string>()
 
   private current: EnsembleConfig
+  /** The active configuration at the start, if configurations are stored. */
+  private opened: EnsembleConfig | undefined
   private changed: (isActive: boolean) => void = () => {}
   private failed: (error: StorageError) => void = () => {}
   /** RECONFIGURATION-22: a configuration couldn't be stored. The server must send nothing more. */
@@ -56,7 +58,7 @@ export class Configuration {
     const { files } = this.options
     if (files === undefined) return
     files.open(data)
-    this.current = files.active
+    this.current = this.opened = files.active
     this.proposed = files.pending
   }
 
@@ -89,10 +91,16 @@ export class Configuration {
     return this.options.files?.ownLine ?? this.memberOf(sid)!
   }
 
-  /** RECONFIGURATION-57: whether `zoo.cfg` has a wildcard for this server. The active list may name a host that isn't local. */
+  /** RECONFIGURATION-57: whether the starting line has a wildcard. The active list may name a host that isn't local. */
   listensEverywhere(sid: bigint): boolean {
-    const own = this.first.members.get(sid)
-    return own !== undefined && isWildcard(own)
+    return isWildcard(this.startingLine(sid))
+  }
+
+  /** RECONFIGURATION-57c: whether this server has started at another address than the one that the ensemble still has. */
+  hasMovedUnannounced(sid: bigint): boolean {
+    const own = this.memberOf(sid)!
+    const atStart = this.opened?.members.get(sid)
+    return atStart !== undefined && hasAddressOf(own, atStart) && !hasAddressOf(own, this.startingLine(sid))
   }
 
   get seenFile(): string | undefined {

@@ -114,6 +114,11 @@ export class LeaderService implements Role {
       this.ports = await openPorts(own, network, logger, (link) => this.links.accept(link))
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error
+      // Otherwise it would win every election, and the others would look for it at its old address.
+      if (configuration.hasMovedUnannounced(members.sid))
+        throw new ConfigError(
+          `${error.message}. This server is elected, but the ensemble still has its old address; start it when the others have a leader, and move it by reconfig`,
+        )
       logger.error({}, `${error.message}; until then this server can be elected, but can't lead`)
       return this.left({ why: 'the quorum port is not open', database: 'kept' })
     }

@@ -8,7 +8,7 @@ import {
   verifierOf,
   versionOf,
 } from '../config/ensemble-config.js'
-import { agrees, hasSameVoters, namesOtherServer } from './compare-lists.js'
+import { agrees, hasSameVoters, namesOtherServer, sharesAddress } from './compare-lists.js'
 
 /** What a server finds at its start. */
 export interface FoundLists {
@@ -79,16 +79,23 @@ function listsInData({ active, pending, logged: last, history }: FoundLists): Da
 }
 
 /** Without a reconfig, operators change the members by editing `zoo.cfg` (RECONFIGURATION-50). */
-function decideFirstList(found: FoundLists, data: DataLists): StartingLists {
-  const { sid, reconfigEnabled, listed, active, history } = found
-  const hasVersion = versionOf(listed) > 0n
-  if (data.newest === undefined || (hasVersion && versionOf(listed) >= versionOf(active)))
+function decideFirstList(found: FoundLists, data: DataLists): StartingLists | Contradiction {
+  const { sid, reconfigEnabled, listed, listedNext, active, history } = found
+  const { all, newest } = data
+  if (newest === undefined || versionOf(listed) > versionOf(newest))
     return keep('current', listed, found, data)
-  const isKnown = [...history.earlier, ...data.all].some((list) => hasSameServers(list, listed))
-  const isOutdated = hasVersion
-    ? agrees(sid, [listed], data.all, history.earlier)
-    : reconfigEnabled && isKnown
-  return isOutdated ? keep('stored', active ?? listed, found, data) : override('edited', found, data)
+  const known = [...history.earlier, ...all]
+  const isKnown = known.some((list) => hasSameServers(list, listed))
+  const hasVersion = versionOf(listed) > 0n
+  const isEdited = hasVersion
+    ? !sharesAddress([...listed.members.values(), ...(listedNext?.members.values() ?? [])], known)
+    : !(reconfigEnabled && isKnown)
+  if (isEdited) return override('edited', found, data)
+  if (hasVersion && versionOf(listed) >= versionOf(active)) return keep('current', listed, found, data)
+  const others = [...listed.members].flatMap(([of, member]) => (of === sid ? [] : [member]))
+  return isKnown || (reconfigEnabled && sharesAddress(others, all))
+    ? keep('stored', active ?? listed, found, data)
+    : { row: 'contradicted', newest }
 }
 
 function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists | Contradiction {
@@ -128,7 +135,10 @@ function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists 
   // RECONFIGURATION-48 would hide the log of a server that may have acknowledged writes as a voter.
   const hidesLog = logged !== undefined && votes(sid, logged) && !votes(sid, kept)
   // The added servers would follow without a vote, so every write would depend on one disk.
-  const growsByRestart = !hasVersion && all.every((list) => votesAlone(sid, list)) && !votesAlone(sid, listed)
+  // An operator that scales by reconfig lists one voter more before it adds that one, and after it has removed it.
+  const isScaling = reconfigEnabled && votes(sid, listed) && verifierOf(listed).voters.size === 2
+  const growsByRestart =
+    !hasVersion && !isScaling && all.every((list) => votesAlone(sid, list)) && !votesAlone(sid, listed)
   if (!isOutdated || (stored.length > 0 && !isStoredOwn) || hidesLog || growsByRestart) return contradicted
   // RECONFIGURATION-57: a copy on a machine that the ensemble has left can't listen on the stored address.
   const listensBy = namesOtherServer(sid, ours, all) ? listed : kept

@@ -1,16 +1,23 @@
 /** Servers that can't store their members, lack `reconfigEnabled`, or return to static lists. */
 // runner: computes
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../../src/base/platform/logger.js'
+import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { configText } from '../../../src/server/config/ensemble-config.js'
 import { Configuration } from '../../../src/server/ensemble/configuration.js'
+import { formatListFile } from '../../../src/server/ensemble/list-file.js'
+import { listsOnDisk } from '../../../src/server/io/disk/configuration-files.js'
 import { replaceFileSync } from '../../../src/server/storage/replace-file.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { logMessagesTo } from '../../support/loggers.js'
 import { list } from '../../support/member-lists.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { create } from '../../support/requests.js'
+import { hostOf } from '../../support/simulation/simulated-machines.js'
 
 class Operated extends ChangingMembers {
   constructor(readonly log: string[] = []) {
@@ -265,4 +272,48 @@ test('RECONFIGURATION-55: a joiner doesn’t activate the reconfig of the ensemb
   }
   t.deepEqual(activeAfter('1 2 3 @1.5'), list('1x 2x 4x'))
   t.deepEqual(activeAfter('1x 2x 3x @1.5'), list('1x 2x 3x @1.5'))
+})
+
+test('RECONFIGURATION-57: an elected server that has moved without a reconfig stops, so that the others can lead', async (t) => {
+  const members = await Operated.ready()
+  t.is(await members.change({ joiningServers: line(1) }), ErrorCode.Ok)
+  for (const sid of [1, 2, 3, 4]) members.crash(sid)
+  const { disk } = members.member(3)
+  const moved = members.create(
+    3,
+    readConfigText([line(1), line(2), 'server.3=server3:4888:4889;2181'].join('\n'), 'moved'),
+  )
+  moved.disk = disk
+  for (const sid of [2, 3]) members.member(sid).start()
+  await members.network.of(hostOf(3)).listen({ host: hostOf(3), port: 2888 }, (link) => {
+    link.close()
+    return { received() {}, drained() {}, ended() {} }
+  })
+  await members.until('it stops', () => !moved.isUp)
+  t.regex(
+    members.failures.pop()!.message,
+    /still has its old address; start it when the others have a leader/,
+  )
+  members.member(1).start()
+  await members.serve(1, 2)
+  moved.start()
+  await members.serve(3)
+  t.deepEqual(members.failures, [])
+})
+
+test('RECONFIGURATION-57: a wildcard doesn’t let a copy listen on a machine that the ensemble has left', (t) => {
+  const listensEverywhere = (stored: string) => {
+    const dataDir = temporaryFolder(t)
+    const history = { earlier: [list('1 2')], overridden: 0n, wasEnabled: true }
+    writeFileSync(
+      join(dataDir, 'ensemble.active'),
+      formatListFile({ owner: '', list: list(stored), history }),
+    )
+    const files = listsOnDisk(1n, list('1w 2'), undefined, { dataDir, reconfigEnabled: true }, silent)
+    const configuration = new Configuration(list('1w 2'), { isVersioned: true, logger: silent, files })
+    configuration.open({ logged: undefined, acceptedEpoch: 1 })
+    return configuration.listensEverywhere(1n)
+  }
+  t.true(listensEverywhere('1 2 3 @1.5'))
+  t.false(listensEverywhere('1x 2x @1.5'))
 })
