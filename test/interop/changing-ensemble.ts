@@ -1,5 +1,5 @@
 /** Ensembles of Apache's and zoospec's servers whose members `reconfig` changes. Servers restart with the files that they have written. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
@@ -70,6 +70,16 @@ export class ChangingEnsemble extends ProcessEnsemble {
         this.process(sid, [`reconfigEnabled=${reconfigEnabled}`, ...this.listed(sid, list)]),
       )
     this.servers.get(sid)!.start()
+  }
+
+  /** Starts a server in a new container: it keeps only its data, and its `zoo.cfg` has these lines. */
+  async recreate(sid: number, lines: readonly string[]): Promise<void> {
+    await this.kill(sid)
+    const folder = join(this.folder, String(sid))
+    mkdirSync(folder, { recursive: true })
+    for (const name of readdirSync(folder)) if (name.startsWith('zoo.cfg')) rmSync(join(folder, name))
+    this.servers.set(sid, this.process(sid, ['reconfigEnabled=true', ...lines]))
+    this.start(sid)
   }
 
   /** From now on, a zoospec server can't replace its `zoo.cfg`: a folder is in the place of the new one. */
