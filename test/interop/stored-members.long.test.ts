@@ -5,6 +5,7 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
+import { isFree } from '../../src/base/io/free-ports.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { runCli } from '../support/cli.js'
 import { create } from '../support/requests.js'
@@ -66,6 +67,16 @@ async function choose(ensemble: ChangingEnsemble, sid: number, problem: string):
   const [file] = await logged(ensemble, sid, new RegExp(`${problem}.* run \`touch (\\S+)\`, and start again`))
   await ensemble.kill(sid)
   writeFileSync(file!, '')
+}
+
+/** Listens on the quorum and election port of a server that was killed. */
+async function occupy(t: ExecutionContext, ensemble: ChangingEnsemble, sid: number, contacted = () => {}) {
+  for (const port of ensemble.line(sid).split(':').slice(1, 3).map(Number)) {
+    // The server ends a moment after its shell.
+    await until(`port ${port} is free`, () => isFree(port))
+    const listener = createServer((socket) => void (contacted(), socket.destroy())).listen(port, '127.0.0.1')
+    t.teardown(() => void listener.close())
+  }
 }
 
 function loseSettings(ensemble: ChangingEnsemble, sid: number): void {
@@ -218,13 +229,7 @@ withApache(
     await original.kill(1, 2, 3)
     let contacts = 0
     for (const sid of [1, 2, 3]) {
-      for (const port of original.line(sid).split(':').slice(1, 3)) {
-        const listener = createServer((socket) => void (contacts++, socket.destroy())).listen(
-          Number(port),
-          '127.0.0.1',
-        )
-        t.teardown(() => void listener.close())
-      }
+      await occupy(t, original, sid, () => contacts++)
       mkdirSync(pathOf(copy, sid, '.'))
       cpSync(pathOf(original, sid, 'data'), pathOf(copy, sid, 'data'), {
         recursive: true,
@@ -304,10 +309,7 @@ test.serial(
   async (t) => {
     const ensemble = await grown(t, 'zoospec', 'zoospec', 'zoospec', 'zoospec')
     await ensemble.kill(3)
-    for (const port of ensemble.line(3).split(':').slice(1, 3)) {
-      const occupant = createServer((socket) => socket.destroy()).listen(Number(port), '127.0.0.1')
-      t.teardown(() => void occupant.close())
-    }
+    await occupy(t, ensemble, 3)
     await ensemble.move(3, 'client', 'quorum', 'election')
     await ensemble.untilServing(1, 2)
     await ensemble.reconfig(1, { vote: [3] })
