@@ -12,6 +12,7 @@ import { isEverywhere, type Member } from '../config/members.js'
 import { type Disk, inFolder } from '../storage/disk.js'
 import { reasonOf, StorageError } from '../storage/errors.js'
 import { replaceFileSync } from '../storage/replace-file.js'
+import { hasAddressOf, isWildcard } from './compare-lists.js'
 import { formatListFile, formatOwner, type ListFile, parseListFile } from './list-file.js'
 import { describeOverride, refuseLists } from './list-refusal.js'
 import { decideLists, type FoundLists, type ListHistory, type StartingLists } from './starting-lists.js'
@@ -102,14 +103,14 @@ export class StoredLists {
 
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
   open({ logged, acceptedEpoch }: LoadedData): void {
-    const { disk, dataDir, listed } = this.options
+    const { disk, dataDir, sid, listed } = this.options
     const decided = this.decide(logged)
     const { row, active, pending, history } = decided
     // After a reset of the data, new reconfigs get the zxids of overridden ones.
     const reached = makeZxid(acceptedEpoch, acceptedEpoch === 0 ? 0 : lastCounter)
     this.history = { ...history, overridden: history.overridden < reached ? history.overridden : reached }
     this.active = active
-    this.ownLine = decided.listensBy.members.get(this.options.sid) ?? this.options.own
+    this.ownLine = decided.listensBy.members.get(sid) ?? this.options.own
     // A killed server may have renamed a file that isn't durable yet.
     if (this.written.size > 0) this.change(listFiles.active, () => disk.fsyncFolder(dataDir))
     // RECONFIGURATION-52: a pending list stays until the newer active one of `zoo.cfg` is stored.
@@ -117,7 +118,10 @@ export class StoredLists {
     if (pending === undefined) this.dropSeen()
     else this.writePending(pending)
     if (this.written.size > 0 || this.overridden > 0n || versionOf(active) > 0n) this.writeActive(active)
-    if (versionOf(active) > versionOf(listed)) this.copies?.writeActive(active)
+    // RECONFIGURATION-57: the copy would replace the only line with a moved server's new address.
+    const hasMoved =
+      !isWildcard(this.ownLine) && !hasAddressOf(this.ownLine, active.members.get(sid) ?? this.ownLine)
+    if (versionOf(active) > versionOf(listed) && !hasMoved) this.copies?.writeActive(active)
     if (row === 'chosen') this.remove(listFiles.chosen)
     this.report(decided)
   }

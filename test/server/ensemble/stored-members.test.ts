@@ -1,6 +1,6 @@
 /** Servers that can't store their members, lack `reconfigEnabled`, or return to static lists. */
 // runner: computes
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
@@ -316,4 +316,17 @@ test('RECONFIGURATION-57: a wildcard doesn’t let a copy listen on a machine th
   }
   t.true(listensEverywhere('1 2 3 @1.5'))
   t.false(listensEverywhere('1x 2x @1.5'))
+})
+
+test('RECONFIGURATION-57: a start keeps the zoo.cfg of a server that has moved', (t) => {
+  const keepsSettings = (listed: string) => {
+    const dataDir = temporaryFolder(t)
+    const [file, settings] = [join(dataDir, 'zoo.cfg'), configText(list(listed))]
+    writeFileSync(file, settings)
+    writeFileSync(join(dataDir, 'ensemble.active'), formatListFile({ owner: '', list: list('1 2 3 @1.5') }))
+    const files = listsOnDisk(1n, list(listed), file, { dataDir, reconfigEnabled: true }, silent)
+    files.open({ logged: undefined, acceptedEpoch: 1 })
+    return readFileSync(file, 'utf8') === settings
+  }
+  t.deepEqual(['1x 2 3', '1w 2 3', '1 2 3'].map(keepsSettings), [true, false, false])
 })
