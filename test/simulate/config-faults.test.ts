@@ -196,10 +196,7 @@ test('every eighth seed adds faults of configurations to its other faults, and a
   const [fourth, eighth] = [4, 8].map((seed) => withSomeChanges(drawSchedule(seed, long, ['crash'])))
   const typesIn = ({ faults }: Schedule) =>
     configTypes.filter((type) => faults.some(({ fault }) => fault.type === type))
-  t.deepEqual(
-    [typesIn(fourth!), typesIn(eighth!)],
-    [[], configTypes.filter((type) => !operatorTypes.includes(type))],
-  )
+  t.deepEqual([typesIn(fourth!), typesIn(eighth!)], [operatorTypes, configTypes])
   t.deepEqual(
     eighth!.faults.filter(({ fault }) => !configTypes.includes(fault.type)),
     drawSchedule(8, long, ['crash', 'reconfigure']).faults,

@@ -1,6 +1,7 @@
 /** The spellings of simulated hosts. Each machine has a short name and a long one, and the wildcard means the machine itself. */
-import type { PeerNetwork } from '../../base/platform/peer-network.js'
+import type { Link, PeerNetwork } from '../../base/platform/peer-network.js'
 import { isEverywhere } from '../../server/config/members.js'
+import { clientPort } from './config-file.js'
 
 const domain = '.example'
 
@@ -24,11 +25,22 @@ export function withSpellings(
   contacts: (machine: string) => void,
 ): PeerNetwork {
   return {
-    listen: (at, accept) => network.listen(at, accept),
+    listen: (at, accept) =>
+      network.listen(at, at.port === clientPort ? accept : (link) => accept(withPeerPort(link))),
     connect: (to, timeout, listener) => {
       const host = isEverywhere(to.host ?? undefined) ? own : machineOf(to.host!)
       contacts(host)
       return network.connect({ ...to, host }, timeout, listener)
     },
   }
+}
+
+/** A server replaces an announced wildcard by the socket's peer, which has a port on a real network. */
+function withPeerPort(link: Link): Link {
+  return new Proxy(link, {
+    get(_, key: keyof Link) {
+      const value = key === 'peer' ? `${link.peer}:0` : link[key]
+      return typeof value === 'function' ? value.bind(link) : value
+    },
+  })
 }

@@ -1,5 +1,6 @@
 /** A simulated machine's configuration folder: the list of its `zoo.cfg`, and the pending one beside it. Both survive crashes. */
 import { type EnsembleConfig, versionOf } from '../../server/config/ensemble-config.js'
+import type { Member } from '../../server/config/members.js'
 import type { ListCopies } from '../../server/ensemble/stored-lists.js'
 import { withOwnLine, withoutVersion } from './edit-list.js'
 
@@ -20,6 +21,10 @@ export class ConfigFolder {
     private readonly first: EnsembleConfig,
   ) {
     this.active = first
+  }
+
+  get ownLine(): Member {
+    return this.active.members.get(this.sid) ?? this.first.members.get(this.sid)!
   }
 
   /** An operator replaces the list. */

@@ -15,7 +15,7 @@ type EnsembleParts = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue' | '
 /** Checks the servers periodically, as long as the simulation runs. */
 export function copyFilesRegularly(ensemble: EnsembleParts): void {
   ensemble.queue.after(interval, () => {
-    ensemble.operator?.restartMisplaced()
+    ensemble.operator?.updateStragglers()
     copyFiles(ensemble)
     copyFilesRegularly(ensemble)
   })

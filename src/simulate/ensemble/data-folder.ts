@@ -1,6 +1,7 @@
 /** What a simulated operator does in a server's data directory. */
+import { ConfigError } from '../../server/config/config-error.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { listFiles, readListFile } from '../../server/ensemble/stored-lists.js'
+import { listFiles, readListFile, type StoredLists } from '../../server/ensemble/stored-lists.js'
 import type { SimulatedDisk } from '../simulated-disk.js'
 import { logDir } from './draw-settings.js'
 
@@ -17,6 +18,16 @@ export function readStored(disk: SimulatedDisk): readonly EnsembleConfig[] {
 }
 
 export const isChosen = (disk: SimulatedDisk): boolean => has(disk, listFiles.chosen)
+
+/** The fault `disableReconfig` avoids such a start, so that its runs stay within the proof. */
+export function startsAsStatic(lists: StoredLists): boolean {
+  try {
+    return lists.decide().row === 'static'
+  } catch (error) {
+    if (error instanceof ConfigError) return false
+    throw error
+  }
+}
 
 /** RECONFIGURATION-53 */
 export function chooseList(disk: SimulatedDisk): void {

@@ -367,14 +367,14 @@ const changesStream = 4
 const calm = 3000
 
 /**
- * Adds reconfigurations to the schedule of every fourth seed, unless it has inherited some from an earlier schedule. Every eighth
- * seed gets faults of the servers' configurations too.
+ * Adds reconfigurations and an operator to the schedule of every fourth seed, unless it has inherited some from an earlier
+ * schedule. Every eighth seed gets faults of the servers' configurations too.
  */
 export function withSomeChanges(schedule: Schedule): Schedule {
   const { seed, faults } = schedule
   const inherited = faults.filter(({ fault }) => isAboutMembers(fault))
   const others = faults.filter((each) => !inherited.includes(each))
-  const types = seed % 8 === 0 ? configTypes.filter((type) => !operatorTypes.includes(type)) : []
+  const types = seed % 8 === 0 ? configTypes : operatorTypes
   const changes = inherited.length === 0 && seed % 4 === 0 ? drawChanges(seed, schedule, types) : inherited
   return { ...schedule, faults: withChanges(others, changes) }
 }

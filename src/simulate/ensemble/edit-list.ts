@@ -1,5 +1,5 @@
 /** The lists of members that a simulated operator writes to a `zoo.cfg`. */
-import { type EnsembleConfig, verifierOf } from '../../server/config/ensemble-config.js'
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Member } from '../../server/config/members.js'
 import { copyHost, respell, wildcard } from './addresses.js'
 import { parseLines } from './config-file.js'
@@ -48,18 +48,14 @@ function chooseServers({ sid, list, pick }: ListEdit, had: readonly EnsembleConf
     }
     case 'foreign':
       return mapHosts(current, (host, of) => (of === own ? host : copyHost(of)))
+    case 'partlyForeign':
+      return mapHosts(current, (host, of) => (of === others[pick % others.length]?.[0] ? copyHost(of) : host))
   }
 }
 
 /** RECONFIGURATION-36: a server needs its own line, so the operator adds a removed one as an observer. */
 export function withOwnLine(sid: bigint, list: EnsembleConfig): EnsembleConfig {
   return list.members.has(sid) ? list : withLines(list, [...list.members, [sid, lineOf(sid, list)]])
-}
-
-/** A list with the addresses that another one has for a server. */
-export function withOwnAddresses(sid: bigint, list: EnsembleConfig, from: EnsembleConfig): EnsembleConfig {
-  const role = verifierOf(list).isVoter(sid) ? 'participant' : 'observer'
-  return withLines(list, [...list.members, [sid, { ...lineOf(sid, from), role }]])
 }
 
 export const withWildcard = (sid: bigint, list: EnsembleConfig): EnsembleConfig =>

@@ -113,6 +113,7 @@ export const editedLists = [
   'demoted',
   'longer',
   'foreign',
+  'partlyForeign',
 ] as const
 export const spellings = ['same', 'respelled', 'ownRespelled', 'wildcard'] as const
 
@@ -121,7 +122,7 @@ export interface ListEdit {
   readonly type: 'editList'
   readonly sid: number
   readonly list: (typeof editedLists)[number]
-  /** Selects the `stale` list, counting back, or the server that a `shorter` one lacks. */
+  /** Selects the `stale` list, counting back, or the server that is missing or foreign. */
   readonly pick: number
   readonly spelling: (typeof spellings)[number]
   /** A `dynamic` file keeps the version of the list that it is made from. */

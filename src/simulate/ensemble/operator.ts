@@ -15,12 +15,22 @@ import {
 import { machineOf } from './addresses.js'
 import { parseLines } from './config-file.js'
 import { chooseList, isChosen, readStored } from './data-folder.js'
-import { editList, mapHosts, withOwnAddresses, withOwnLine, withoutVersion } from './edit-list.js'
+import { editList, mapHosts, withOwnLine, withoutVersion } from './edit-list.js'
 import type { ListEdit, OperatorFault } from './fault.js'
+import type { ActiveMembers } from './oracle/active-members.js'
+import type { ProofSteps } from './oracle/proof-steps.js'
 import { Violation } from './oracle/violation.js'
-import { SecondEnsemble } from './second-ensemble.js'
-import type { SimulatedEnsemble } from './simulated-ensemble.js'
+import { type OriginalEnsemble, SecondEnsemble } from './second-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
+import type { Story } from './story.js'
+
+interface OperatedEnsemble extends OriginalEnsemble {
+  readonly members: readonly SimulatedMember[]
+  readonly active: ActiveMembers
+  readonly proof: ProofSteps | undefined
+  readonly story: Story
+  hasAllWrites(member: SimulatedMember): boolean
+}
 
 export class Operator {
   /** How often each kind of edit, copy, refusal and override has occurred. */
@@ -37,7 +47,7 @@ export class Operator {
   /** The servers that are starting with a stored reconfig, and without an override. */
   private readonly hadReconfig = new Set<SimulatedMember>()
 
-  constructor(private readonly ensemble: SimulatedEnsemble) {
+  constructor(private readonly ensemble: OperatedEnsemble) {
     if (ensemble.schedule.faults.some(({ fault }) => fault.type === 'copyData'))
       this.second = new SecondEnsemble(ensemble, (what) => this.count(what))
   }
@@ -60,7 +70,7 @@ export class Operator {
     if (isChosen(member.disk)) return zooCfg.write(this.chosen.get(member)!)
     if (edit !== undefined) zooCfg.hasKey = edit.reconfigEnabled
     const stored = readStored(member.disk)
-    if (!stored.some(isFromReconfig)) return this.keepMembers(member, stored[0])
+    if (!stored.some(isFromReconfig)) return this.keepMembers(member)
     this.hadReconfig.add(member)
     if (edit !== undefined) this.write(member, edit, stored[0]!)
     const isStatic = !zooCfg.hasKey && versionOf(zooCfg.active) === 0n
@@ -100,13 +110,24 @@ export class Operator {
     this.advised.add(zooCfg.active)
   }
 
-  /** A static list can give a server another address than the ensemble knows. Its next start corrects that. */
-  restartMisplaced(): void {
-    for (const member of this.ensemble.members) {
-      const { sid, server, kept } = member
-      if (server?.isStarted !== true || server.core !== undefined || versionOf(kept.active) > 0n) continue
-      if (hasSameServers(kept.active, withOwnAddresses(sid, kept.active, this.current))) continue
+  /**
+   * RECONFIGURATION-50: servers with static lists don't pass them on. So the operator gives the members to a server that has
+   * missed a change, or that lists itself at a wrong address.
+   */
+  updateStragglers(): void {
+    const { members, active } = this.ensemble
+    if (!active.hasStaticLists) return
+    for (const member of members) {
+      const { server, kept, zooCfg, disk } = member
+      if (server?.isStarted !== true || server.core !== undefined || this.isCurrent(member, kept.active))
+        continue
+      // A later reconfig may still be committed.
+      if (readStored(disk).some((list) => isFromReconfig(list) && versionOf(list) > active.lastReconfig))
+        continue
       member.crash('kill')
+      zooCfg.write(this.listFor(member))
+      this.override(member, zooCfg.active)
+      this.count('override of a server that lags')
       member.start()
     }
   }
@@ -115,12 +136,23 @@ export class Operator {
     return this.ensemble.active.lists.at(-1)!
   }
 
-  /** The first exception: a server without a stored reconfig believes `zoo.cfg`, so that must have the members that it had. */
-  private keepMembers({ sid, zooCfg }: SimulatedMember, active: EnsembleConfig | undefined): void {
-    const { lists, hasStaticLists } = this.ensemble.active
-    if (!zooCfg.isEdited && (versionOf(zooCfg.active) > 0n || !hasStaticLists)) return
-    const had = withoutVersion(active ?? lists[0]!)
-    zooCfg.write(withOwnAddresses(sid, had, this.current))
+  private listFor({ sid }: SimulatedMember): EnsembleConfig {
+    return withoutVersion(withOwnLine(sid, this.current))
+  }
+
+  /** Whether a list has the ensemble's members, in any spelling. */
+  private isCurrent({ sid }: SimulatedMember, list: EnsembleConfig): boolean {
+    const machinesOf = (of: EnsembleConfig) => mapHosts(withOwnLine(sid, of), machineOf)
+    return hasSameServers(machinesOf(list), machinesOf(this.current))
+  }
+
+  /** The first exception: a server without a stored reconfig believes `zoo.cfg`, so the operator writes only the right list. */
+  private keepMembers(member: SimulatedMember): void {
+    const { zooCfg } = member
+    const isRegenerated = versionOf(zooCfg.active) === 0n && !zooCfg.isMaintained
+    if (!zooCfg.isEdited && !(isRegenerated && this.ensemble.active.hasStaticLists)) return
+    zooCfg.write(this.listFor(member))
+    if (isFromReconfig(this.current)) this.forgetReconfigs(`server ${member.sid} gets a static list`)
   }
 
   private write(member: SimulatedMember, edit: ListEdit, active: EnsembleConfig): void {
@@ -128,7 +160,8 @@ export class Operator {
     const list = editList(edit, lists)
     // The second exception: a server believes a newer dynamic file, and the addresses in the file of its active list.
     const isGenuine = lists.some((each) => each === list)
-    const hasOwnAddresses = edit.spelling === 'same' && edit.list !== 'foreign'
+    const hasOwnAddresses =
+      edit.spelling === 'same' && edit.list !== 'foreign' && edit.list !== 'partlyForeign'
     const isBelieved =
       versionOf(list) > versionOf(active) || (versionOf(list) === versionOf(active) && !hasOwnAddresses)
     const isDynamic = edit.file === 'dynamic' && versionOf(list) > 0n && (isGenuine || !isBelieved)
@@ -140,12 +173,11 @@ export class Operator {
     this.count(edit.reconfigEnabled ? 'with reconfigEnabled' : 'without reconfigEnabled')
   }
 
-  /** Whether `zoo.cfg` has the ensemble's members in some spelling, and the server knows of no other voters. */
-  private isRight({ sid, zooCfg, disk }: SimulatedMember): boolean {
-    const machinesOf = (list: EnsembleConfig) => mapHosts(withOwnLine(sid, list), machineOf)
+  /** Whether `zoo.cfg` has the ensemble's members, and the server knows of no other voters. */
+  private isRight(member: SimulatedMember): boolean {
     return (
-      hasSameServers(machinesOf(zooCfg.active), machinesOf(this.current)) &&
-      readStored(disk).every((list) => hasSameVotes(list, this.current))
+      this.isCurrent(member, member.zooCfg.active) &&
+      readStored(member.disk).every((list) => hasSameVotes(list, this.current))
     )
   }
 

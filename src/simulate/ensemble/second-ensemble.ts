@@ -9,25 +9,39 @@ import { copyHost } from './addresses.js'
 import { parseLines } from './config-file.js'
 import { chooseList, copyData } from './data-folder.js'
 import { mapHosts, withWildcard } from './edit-list.js'
-import { copyServers, type DataCopy } from './fault.js'
+import type { EventQueue } from './event-queue.js'
+import { copyServers, type DataCopy, type Schedule } from './fault.js'
+import type { SimulatedNetwork } from './network.js'
 import { describe, Violation } from './oracle/violation.js'
-import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import { isLeftOut, SimulatedMember } from './simulated-member.js'
 
 const firstStream = 200
+/** Milliseconds from a copy to a restart. All servers have synchronized by then. */
+const restartDelay = 8000
 const sids = Array.from({ length: copyServers }, (_, at) => at + 1)
 
 const listOf = (voters: readonly number[]): EnsembleConfig =>
   mapHosts(parseLines(voters, []), (_, sid) => copyHost(sid))
 
+export interface OriginalEnsemble {
+  readonly schedule: Schedule
+  readonly queue: EventQueue
+  readonly network: SimulatedNetwork
+  member(sid: number): SimulatedMember
+  checkContact(from: string, to: string): void
+  fail(error: unknown): void
+}
+
 export class SecondEnsemble {
   private machines: readonly SimulatedMember[] = []
   /** The machines that its present list has. */
   private members: readonly SimulatedMember[] = []
-  private readonly overridden = new Set<SimulatedMember>()
+  /** The servers that have copied data, and have not started with it yet. */
+  private readonly mayRefuse = new Set<SimulatedMember>()
+  private copies = 0
 
   constructor(
-    private readonly original: SimulatedEnsemble,
+    private readonly original: OriginalEnsemble,
     private readonly count: (what: string) => void,
   ) {}
 
@@ -44,7 +58,7 @@ export class SecondEnsemble {
     for (const member of this.machines) member.crash('kill')
     if (list !== 'kept') this.members = list === 'alone' ? this.machines.slice(0, 1) : this.machines
     const lines = listOf(this.members.map(({ sid }) => Number(sid)))
-    this.overridden.clear()
+    this.mayRefuse.clear()
     for (const [at, member] of this.members.entries()) {
       const { sid, zooCfg } = member
       if (list !== 'kept') {
@@ -55,11 +69,14 @@ export class SecondEnsemble {
       const source = sources[at]
       if (source === undefined) member.wipe()
       else copyData(source.disk, member.disk, files)
+      if (source !== undefined) this.mayRefuse.add(member)
       if (override && source !== undefined) this.override(member)
       member.start()
     }
     this.count(`copy of ${files}, ${override ? 'with an override' : 'as it is'}`)
     this.count(`copy with the list ${list}`)
+    const copy = ++this.copies
+    this.original.queue.after(restartDelay, () => copy === this.copies && this.restart())
   }
 
   /** Undefined if it has one leader, whom all its servers follow. */
@@ -71,14 +88,21 @@ export class SecondEnsemble {
     return this.members.map(({ host, server }) => `${host} ${server?.mode ?? 'down'}`).join(', ')
   }
 
+  /** The next start must need no override. */
+  private restart(): void {
+    this.mayRefuse.clear()
+    for (const member of this.members) member.crash('kill')
+    for (const member of this.members) member.start()
+  }
+
   private override(member: SimulatedMember): void {
-    this.overridden.add(member)
+    this.mayRefuse.delete(member)
     chooseList(member.disk)
   }
 
   private failed(member: SimulatedMember, error: Error): void {
     const isAdvised = error instanceof ConfigError && error.message.includes('ensemble.override')
-    if (!isAdvised || this.overridden.has(member))
+    if (!isAdvised || !this.mayRefuse.has(member))
       return this.original.fail(
         new Violation('RECONFIGURATION-53', `${member.host} stops with copied data: ${describe(error)}`),
       )

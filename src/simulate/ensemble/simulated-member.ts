@@ -5,9 +5,7 @@ import { setKey } from '../../server/config/read-config.js'
 import { foldersOf, makeFolders } from '../../server/storage/folders.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig } from '../../server/config/config.js'
-import { ConfigError } from '../../server/config/config-error.js'
 import { hasSameVotes, versionOf } from '../../server/config/ensemble-config.js'
-import type { Member } from '../../server/config/members.js'
 import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
@@ -25,6 +23,7 @@ import type { Keys } from './fault.js'
 import { withSpellings } from './addresses.js'
 import { ClientPort } from './client-port.js'
 import { ConfigFolder } from './config-folder.js'
+import { startsAsStatic } from './data-folder.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
 import type { SimulatedMemberOptions } from './options.js'
 import { watchProposals } from './oracle/active-members.js'
@@ -173,7 +172,7 @@ export class SimulatedMember {
       isVersioned,
       logger,
       files: this.kept,
-      own: this.ownLine,
+      own: this.zooCfg.ownLine,
     })
     watchProposals(this, configuration)
     this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
@@ -299,16 +298,7 @@ export class SimulatedMember {
     if (this.zooCfg.isEdited && versionOf(this.zooCfg.active) === 0n) return true
     const { active } = durable.lists(this.disk)
     if (active === undefined || !hasSameVotes(active, this.zooCfg.active)) return false
-    try {
-      return this.createLists().decide().row === 'static'
-    } catch (error) {
-      if (error instanceof ConfigError) return false
-      throw error
-    }
-  }
-
-  private get ownLine(): Member {
-    return this.zooCfg.active.members.get(this.sid) ?? this.options.ensemble.members.get(this.sid)!
+    return startsAsStatic(this.createLists())
   }
 
   private createLists(): StoredLists {
@@ -321,7 +311,7 @@ export class SimulatedMember {
       dataDir: config.dataDir ?? '/data',
       listed: zooCfg.active,
       listedIn: 'zoo.cfg',
-      own: this.ownLine,
+      own: this.zooCfg.ownLine,
       reconfigEnabled: this.reconfigEnabled,
       copies: zooCfg.openCopies(() => this.isUp && this.disk === disk),
     })

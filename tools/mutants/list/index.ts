@@ -12,6 +12,7 @@ import { settingMutants } from './settings.js'
 import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
+import { operatorMutants } from './operator.js'
 import { ownerMutants } from './owners.js'
 import { combinationMutants } from './combinations.js'
 import { failoverMutants } from './failover.js'
@@ -58,6 +59,7 @@ export const mutants: readonly Mutant[] = [
   ...simulatedMutants,
   ...settingMutants,
   ...memberMutants,
+  ...operatorMutants,
   ...overloadMutants,
   ...livenessMutants,
   ...flowMutants,

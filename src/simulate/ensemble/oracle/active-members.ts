@@ -41,7 +41,9 @@ export class ActiveMembers {
 
   /** RECONFIGURATION-53: an operator has given all servers another list. */
   replace(list: EnsembleConfig): void {
-    this.follow(list)
+    // It takes the place of the last reconfig, so that no leader may return to that one.
+    this.follow({ ...list, version: reconfigOf(this.active) })
+    this.lists[this.lists.length - 1] = list
     this.before = undefined
   }
 
@@ -78,6 +80,11 @@ export class ActiveMembers {
         `server ${sid} leads with the configuration ${shown(active)}, but ${shown(this.active)} is active`,
       )
     if (found > known) this.follow(active)
+  }
+
+  /** The version of the last committed reconfig, or 0. */
+  get lastReconfig(): Zxid {
+    return reconfigOf(this.active)
   }
 
   /** The voters whose quorums decided about the last commit or leader: those of two configurations while one follows the other. */
