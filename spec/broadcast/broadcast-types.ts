@@ -60,6 +60,10 @@ export interface Ensemble extends Members {
   readonly version?: Zxid
   /** A configuration that is proposed and not active yet (BROADCAST-100). Null and absent both mean none. */
   readonly pending?: Configuration | null
+  /** RECONFIGURATION-54: false on a server that lacks the key in an ensemble that uses `reconfig`. */
+  readonly reconfigEnabled?: boolean
+  /** RECONFIGURATION-52: the reconfigs up to this zxid don't count, because a list of `zoo.cfg` has replaced them. */
+  readonly overridden?: Zxid
   /** Other quorums than majorities, if a variant (a user's change of the protocol) defines them. */
   readonly quorums?: Readonly<Record<Decision, QuorumSystem>>
   /** Every learner is sent a snapshot (`forceSnapSync`), which would hardly ever happen within small bounds. */

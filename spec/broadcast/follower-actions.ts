@@ -12,7 +12,7 @@
  */
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
-import { activate, gainsVote, isVoter, proposedBy, see } from './members.js'
+import { activate, gainsVote, isNewerFor, isVoter, proposedBy, see } from './members.js'
 import type {
   Arrival,
   Configuration,
@@ -308,7 +308,7 @@ export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER
   if (members === undefined) return follower
   // RECONFIGURATION-40: UPTODATE must not activate a configuration whose proposal is uncommitted, and may still be lost.
   const isPending = follower.notLogged.slice(follower.committed).some(({ zxid }) => zxid === members.version)
-  const isNewer = members.version > (follower.ensemble.version ?? 0)
+  const isNewer = isNewerFor(follower.ensemble, members)
   return {
     ...follower,
     ensemble: isNewer ? see(follower.ensemble, members) : follower.ensemble,

@@ -105,6 +105,7 @@ export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'
   const { ensemble, sid } = leader
   return (
     ensemble.version !== undefined &&
+    ensemble.reconfigEnabled !== false &&
     ensemble.pending === null &&
     counterOf(leader.lastProposed) + 1 < ensemble.counterLimit &&
     isVoter(ensemble, sid) &&

@@ -51,19 +51,29 @@ export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
 export const seenBy = (ensemble: Ensemble): Configuration | undefined =>
   ensemble.pending ?? activeOf(ensemble)
 
+/** RECONFIGURATION-54: without `reconfigEnabled`, a server adopts only the reconfigs that it hasn't overridden. */
+export const adopts = (
+  { reconfigEnabled = true, overridden = 0 }: Ensemble,
+  { version }: Configuration,
+): boolean => reconfigEnabled || reconfigOf(version) > overridden
+
+/** Whether a configuration would replace a server's active one. */
+export const isNewerFor = (ensemble: Ensemble, sent: Configuration): boolean =>
+  sent.version > (ensemble.version ?? 0) && adopts(ensemble, sent)
+
 /**
  * Records a leader's configuration as pending, if it is newer than the active one (BROADCAST-102, RECONFIGURATION-22). It
  * replaces even a newer pending one: an earlier leader proposed that, and never committed it (RECONFIGURATION-41).
  */
 export const see = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
-  sent === undefined
-    ? ensemble
-    : { ...ensemble, pending: sent.version > (ensemble.version ?? 0) ? sent : null }
+  sent === undefined ? ensemble : { ...ensemble, pending: isNewerFor(ensemble, sent) ? sent : null }
 
 /** BROADCAST-101: the first leader gives the initial configuration the version (epoch, 0), so that it wins over every server's own. */
 export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
   const seen = seenBy(ensemble)
-  return seen?.version === 0 ? see(ensemble, { ...seen, version: epochZxid }) : ensemble
+  return seen?.version === 0 && ensemble.reconfigEnabled !== false
+    ? see(ensemble, { ...seen, version: epochZxid })
+    : ensemble
 }
 
 /**
@@ -72,12 +82,16 @@ export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
  */
 export function activate(ensemble: Ensemble, active: Configuration | undefined): Ensemble {
   const { version, pending } = ensemble
-  if (active === undefined || version === undefined || active.version <= version) return ensemble
+  if (active === undefined || version === undefined || !isNewerFor(ensemble, active)) return ensemble
   return {
     ...withMembers(ensemble, active),
     pending: pending && pending.version > active.version ? pending : null,
   }
 }
+
+/** ELECTION-77: activates a configuration from a notification, unless it precedes an overridden one (RECONFIGURATION-52). */
+export const adopt = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
+  (sent?.version ?? 0) < (ensemble.overridden ?? 0) ? ensemble : activate(ensemble, sent)
 
 /** RECONFIGURATION-21: the configurations whose quorums a proposal needs. Proposals before a reconfig need only the old one. */
 export function decidingOn(ensemble: Ensemble, zxid: Zxid): Ensemble {

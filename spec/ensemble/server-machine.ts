@@ -6,7 +6,7 @@ import { setup } from 'xstate'
 import { close } from '../broadcast/effects.js'
 import { named } from '../notation/named.js'
 import { lastLogged, recoverEpoch, restore } from '../broadcast/store.js'
-import { activate } from '../broadcast/members.js'
+import { adopt } from '../broadcast/members.js'
 import type { Arrival, Configuration, Effects, LearnerPacket, Store } from '../broadcast/broadcast-types.js'
 import { epochOf, type Sid } from '../broadcast/zxid.js'
 
@@ -56,7 +56,7 @@ const adoptMembers = (
   server: ServerContext,
   { members }: { readonly members?: Configuration },
 ): ServerContext =>
-  members === undefined ? server : { ...server, ensemble: activate(server.ensemble, members) }
+  members === undefined ? server : { ...server, ensemble: adopt(server.ensemble, members) }
 const refuse = (server: ServerContext, { from }: { readonly from: Sid }): ServerContext => close(server, from)
 
 const refusing = {

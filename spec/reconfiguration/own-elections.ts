@@ -3,11 +3,10 @@
  * its own list (RECONFIGURATION-43, RECONFIGURATION-50).
  */
 import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
-import { activate, activeOf, gainsVote, isChanging, isVoter, willVote } from '../broadcast/members.js'
+import { activeOf, adopt, gainsVote, isChanging, isVoter, willVote } from '../broadcast/members.js'
 import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 import { election, isBetter } from '../ensemble/elections.js'
-import { formatGroups } from '../ensemble/format-ensemble.js'
 import {
   type PossibleSteps,
   counts,
@@ -21,6 +20,7 @@ import {
   type WorldStep,
 } from '../ensemble/ensemble-world.js'
 import { subsets } from '../notation/subsets.js'
+import { hasSameVotes } from './compare-lists.js'
 
 /** A summary of a server for the model's environment ("world"). `life` is its role, and `knows` its own configuration. */
 export type OwnView = View & { readonly knows: Ensemble }
@@ -87,7 +87,7 @@ function haveElected(
   anyTie: boolean,
 ): boolean {
   const newest = newestOf(views, group)
-  const adopted = (sid: Sid) => ({ knows: activate(viewOf(views, sid).knows, newest) })
+  const adopted = (sid: Sid) => ({ knows: adopt(viewOf(views, sid).knows, newest) })
   return group.every((sid) => {
     const { knows } = adopted(sid)
     // RECONFIGURATION-47: an observer's vote counts where its promotion is pending.
@@ -112,9 +112,9 @@ function joins(world: World, views: readonly OwnView[], sid: Sid): readonly Chan
   return views.flatMap(({ life, knows }, at) => {
     const leader = at + 1
     if (life !== 'leading' || !reaches(world, sid, leader)) return []
-    const after = activate(own.knows, activeOf(knows))
+    const after = adopt(own.knows, activeOf(knows))
     if (!willVote(after, leader)) return []
-    const isAlike = !isChanging(after) && hasSameVoters(after, knows)
+    const isAlike = !isChanging(after) && hasSameVotes(after, knows)
     if (!isAlike && !hasQuorumFor(world, views, sid, leader, after)) return []
     return {
       ...none,
@@ -145,9 +145,6 @@ function hasQuorumFor(
   // Settled servers need no quorum of a pending configuration (RECONFIGURATION-44). With looking ones, they do (ELECTION-52).
   return isQuorum({ ...knows, pending: null }, followers, 'epoch') || isQuorum(knows, voters, 'epoch')
 }
-
-const hasSameVoters = (one: Ensemble, other: Ensemble): boolean =>
-  one.participants.join() === other.participants.join() && formatGroups(one) === formatGroups(other)
 
 /** RECONFIGURATION-32: the server that the last leader has named leads without an election. It can be any of the successors. */
 function takesOver(world: World, views: readonly OwnView[], sid: Sid): readonly ChangingStep[] {

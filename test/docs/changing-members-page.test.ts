@@ -20,4 +20,4 @@ test('every procedure has a verdict, and the page shows those that it recommends
   }
 })
 
-test('a procedure of one’s own is checked as the page shows', (t) => checkPageCommands(t, page, 1))
+test('each check on the page has the verdict that it shows', (t) => checkPageCommands(t, page, 4))

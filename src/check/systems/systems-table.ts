@@ -30,6 +30,8 @@ import { ProcedureNetworkSpace } from './lists/procedure-network-space.js'
 import { spaceOfModel } from './recipes/recipe-space.js'
 import {
   defaultReconfigurationBounds,
+  noOperator,
+  type OperatorBounds,
   reconfiguration,
   type ReconfigurationBounds,
 } from './reconfiguration/reconfiguration-system.js'
@@ -55,6 +57,7 @@ type EnsembleBounds =
   | BroadcastBounds
   | ComposedBounds
   | ReconfigurationBounds
+  | OperatorBounds
   | RestorationBounds
   | typeof noChange
 type NamesIn<Each> = Each extends unknown ? keyof Each : never
@@ -94,6 +97,11 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   messages: 'explore message by message; without it, servers take most packets at once, and none is slow',
   apart: 'servers join in one change and leave in the next, not all in one',
   weighted: 'one server of the last list has more weight than all others together',
+  edits: 'starts with any other zoo.cfg: a stale, respelled, shorter or foreign list, or no reconfigEnabled',
+  overrides:
+    'starts with ensemble.override: alone after the others have stopped for good, or with a list whose quorums meet all others',
+  static: 'the operator returns to static lists after a change, one server at a time',
+  careless: 'edits ignore the exceptions of RECONFIGURATION-56, and overrides ignore RECONFIGURATION-84',
   lagging: 'the last server starts one write behind, perhaps with a request under way',
   later: 'the backup is of a later epoch than the ensemble',
 }
@@ -209,6 +217,7 @@ const reconfigurationSystem: System = {
   bounds: {
     ...boundsFrom(defaultReconfigurationBounds),
     ...boundsFrom({ observers: 0, promoted: 0, empty: false }, { isRaisedAlone: true }),
+    ...boundsFrom(noOperator, { onlyIfGiven: true, demands: true }),
   },
   onlyByName: true,
   small: { servers: 2, crashes: 0 },

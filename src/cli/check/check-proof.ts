@@ -70,6 +70,8 @@ async function compareWithProof(
   }
   const isWanted = isChanged || isThorough || (variant === undefined && request.model === 'ensemble')
   if ('goal' in request.bounds || !isWanted) return undefined
+  if (['edits', 'overrides', 'static'].some((name) => request.bounds[name]))
+    return { verdict: 'open', says: 'the proof has no operator who changes the lists at a start' }
   const protocol = changedProtocol(zab, ownProof)
   const refusal = refusedAxiom(protocol) ?? refusedStep(protocol)
   if (refusal !== undefined) return { verdict: 'open', says: `its own proof is refused: ${refusal}` }

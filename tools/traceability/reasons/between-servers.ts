@@ -50,11 +50,6 @@ export const betweenServers: readonly Reason[] = [
     because: "it follows from the broadcast's machines: a snapshot leaves them no committed log",
   },
   {
-    rules: ['RECONFIGURATION-84'],
-    forms: ['machine'],
-    because: 'it says when lists are safe; the checker finds what follows where they are not',
-  },
-  {
     rules: ['RECONFIGURATION-34'],
     forms: ['machine'],
     because: 'no step changes: such a server follows, and nothing counts it',
@@ -133,7 +128,7 @@ export const betweenServers: readonly Reason[] = [
   { rules: ['ELECTION-57', 'ENSEMBLE-11'], forms: ['machine', 'code'], because: followsFromOthers },
   {
     rules: [
-      ...['RECONFIGURATION-50', 'RECONFIGURATION-51'],
+      'RECONFIGURATION-51',
       ...['ENSEMBLE-20', 'ENSEMBLE-21', 'ENSEMBLE-31', 'ENSEMBLE-32', 'ENSEMBLE-33', 'ENSEMBLE-40'],
       ...['ENSEMBLE-34', 'ENSEMBLE-35'],
       ...['ENSEMBLE-50', 'ENSEMBLE-51', 'ENSEMBLE-52', 'ENSEMBLE-53', 'ENSEMBLE-54', 'ENSEMBLE-55'],
@@ -152,11 +147,6 @@ export const betweenServers: readonly Reason[] = [
     because: 'it concerns time, and the machines have no clock: a server can look at any moment',
   },
   {
-    rules: ['BROADCAST-105', 'RECONFIGURATION-54', 'RECONFIGURATION-55'],
-    forms: ['machine'],
-    because: 'in each model, all servers adopt configurations or none does',
-  },
-  {
     rules: [
       ...['RECONFIGURATION-12', 'RECONFIGURATION-13', 'RECONFIGURATION-14', 'RECONFIGURATION-15'],
       ...['RECONFIGURATION-36', 'RECONFIGURATION-60', 'RECONFIGURATION-64'],
@@ -165,9 +155,9 @@ export const betweenServers: readonly Reason[] = [
     because: 'it concerns the text of a configuration, which the machines get as input',
   },
   {
-    rules: ['RECONFIGURATION-52', 'RECONFIGURATION-53'],
+    rules: ['RECONFIGURATION-57'],
     forms: ['machine'],
-    because: 'it concerns files that differ, and a machine has one durable copy of its configurations',
+    because: 'it concerns ports, and the machines have no addresses',
   },
   {
     rules: ['ELECTION-78'],

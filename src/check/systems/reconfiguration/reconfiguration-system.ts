@@ -7,9 +7,13 @@ import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
 import { changingNetwork } from '../../../../spec/reconfiguration/changing-network.js'
 import type { ChangingStep, OwnView } from '../../../../spec/reconfiguration/own-elections.js'
+import { restartingNetwork } from '../../../../spec/reconfiguration/restarting-network.js'
+import type { RestartingStep, RestartingWorld } from '../../../../spec/reconfiguration/restart-steps.js'
+import { decide } from '../../../../spec/reconfiguration/starting-lists.js'
 import { weightOf } from '../../../../spec/quorum/quorum.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
+import { InputError } from '../../model/input-error.js'
 import type { Network } from '../../model/network.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf, withAllWrites } from '../ensemble-bounds.js'
@@ -47,16 +51,40 @@ export const defaultReconfigurationBounds = {
 }
 export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds>
 
+/** The operator's bounds. With any of them, each start decides its lists by RECONFIGURATION-52. */
+export const noOperator = { edits: 0, overrides: 0, static: false, careless: false }
+export type OperatorBounds = Readonly<typeof noOperator>
+
+/** The network of some bounds. @param decideLists the decision at each start */
+export function networkFor(given: Partial<OperatorBounds>, decideLists = decide): typeof changingNetwork {
+  const { edits, overrides, static: toStatic, careless } = { ...noOperator, ...given }
+  if (careless && edits + overrides === 0)
+    throw new InputError('--careless changes what edits and overrides may do; add --edits 1 or --overrides 1')
+  if (edits + overrides === 0 && !toStatic) return changingNetwork
+  const operator = {
+    decide: decideLists,
+    isCareless: careless,
+    edits: edits > 0,
+    overrides: overrides > 0,
+    toStatic,
+  }
+  // The cast is safe: the environment copies the world's unknown fields, and hands each event to `step`.
+  return (machines, setup) =>
+    restartingNetwork(machines, { ...setup, ...operator }) as unknown as ReturnType<typeof changingNetwork>
+}
+
 export type ChangeCost = Cost | 'reconfigurations' | 'competing'
 type WorldWithBudget = BudgetedState<World, ChangeCost>
+type OperatorCost = 'edits' | 'overrides'
 type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, WorldWithBudget, Seen, OwnView>
 
 export function reconfiguration(
-  given: Partial<ReconfigurationBounds> = {},
+  given: Partial<ReconfigurationBounds & OperatorBounds> = {},
   variant?: Variant,
-  buildNetwork = changingNetwork,
+  buildNetwork = networkFor(given),
 ): ReconfigurationNetwork {
-  const bounds = { ...defaultReconfigurationBounds, ...given }
+  const bounds = { ...defaultReconfigurationBounds, ...noOperator, ...given }
+  const hasOperator = networkFor(given) !== changingNetwork
   const coverage = new Coverage()
   const { servers, joining, promoted, observers, late, empty, snap } = bounds
   const members = membersOf(bounds)
@@ -74,11 +102,16 @@ export function reconfiguration(
   const elections = bounds.epochs + (empty ? 1 : 0)
   const reconfigurations = members.length - 1
   // The spec's leader refuses a competing request, so it adds no states.
-  const budget = { ...budgetOf(bounds, elections), reconfigurations, competing: 1 }
+  const budget = {
+    ...budgetOf(bounds, elections),
+    reconfigurations,
+    competing: 1,
+    ...(hasOperator ? { edits: bounds.edits, overrides: bounds.overrides } : {}),
+  }
   const bounded = withinBudget<Server, World, OwnView, Seen, ChangingStep, ChangeCost>(
     network,
     budget,
-    costOfChange,
+    costWithOperator as typeof costOfChange,
   )
 
   return {
@@ -86,20 +119,41 @@ export function reconfiguration(
     ...bounded,
     ...(empty ? {} : fromRest({ ...network, ...bounded }, starts())),
     coverage,
-    ...(bounds.symmetry
+    // The operator's lists name single servers.
+    ...(bounds.symmetry && !hasOperator
       ? { symmetry: renamingBy<WorldWithBudget>(renamingsOf(members, setup.servers, absent)) }
       : {}),
-    goal: { ...network.goal, holds: withAllWrites(network.goal.holds), excuse: excuseWithoutElections },
+    goal: { ...network.goal, holds: withAllWrites(network.goal.holds), excuse },
     stages: {
       ...ensembleStages,
       begin: 'opening',
       reconfigure: 'story',
       compete: 'story',
       'take over': 'story',
+      ...(hasOperator ? operatorStages : {}),
     },
     cameTo,
   }
 }
+
+/** Why the goal may be unreachable within the bounds. */
+function excuse(world: WorldWithBudget & RestartingWorld, views: readonly OwnView[]) {
+  const { plan, retired = [], left } = world
+  // RECONFIGURATION-84 makes an override safe, but the servers may need further ones to agree on a leader.
+  if (plan === 'override') return 'over'
+  // Each remaining restart may cause an election, and so may the last one.
+  const restarts = views.filter(({ knows }, at) => knows.version !== 0 && !retired.includes(at + 1)).length
+  return plan === 'static' && restarts > 0 && left.elections <= restarts
+    ? 'over'
+    : excuseWithoutElections(world, views)
+}
+
+const operatorStages = {
+  edit: 'story',
+  override: 'story',
+  'go on alone': 'story',
+  'make static': 'story',
+} as const
 
 const range = (from: Sid, to: Sid): readonly Sid[] =>
   Array.from({ length: to - from + 1 }, (_, at) => from + at)
@@ -148,6 +202,13 @@ function renamingsOf(
       ),
     [[]],
   )
+}
+
+function costWithOperator(step: RestartingStep, views: readonly OwnView[]): ChangeCost | OperatorCost | null {
+  const { action } = step
+  if (action.do === 'edit') return 'edits'
+  if (action.do === 'override' || action.do === 'go on alone') return 'overrides'
+  return action.do === 'make static' ? null : costOfChange(step as ChangingStep, views)
 }
 
 export function costOfChange(step: ChangingStep, views: readonly OwnView[]): ChangeCost | null {
