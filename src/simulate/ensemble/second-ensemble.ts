@@ -12,6 +12,7 @@ import { mapHosts, withWildcard } from './edit-list.js'
 import type { EventQueue } from './event-queue.js'
 import { copyServers, type DataCopy, type Schedule } from './fault.js'
 import type { SimulatedNetwork } from './network.js'
+import { checkContact } from './oracle/contacts.js'
 import { describe, Violation } from './oracle/violation.js'
 import { isLeftOut, SimulatedMember } from './simulated-member.js'
 
@@ -28,7 +29,7 @@ export interface OriginalEnsemble {
   readonly queue: EventQueue
   readonly network: SimulatedNetwork
   member(sid: number): SimulatedMember
-  checkContact(from: string, to: string): void
+  validate(work: () => void): void
   fail(error: unknown): void
 }
 
@@ -128,7 +129,7 @@ export class SecondEnsemble {
       established: ignore,
       stepped: ignore,
       tracesClients: false,
-      contacts: (machine) => original.checkContact(copyHost(sid), machine),
+      contacts: (machine) => original.validate(() => checkContact(copyHost(sid), machine)),
       failed: (_, error) => this.failed(member, error),
     })
     return member

@@ -1,5 +1,4 @@
 /** Wires up one deterministic simulation: the real server code on simulated machines, the network, the clients and the oracles. */
-import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedData } from '../../server/ensemble/role.js'
@@ -12,7 +11,6 @@ import { Overload } from '../overload/overload.js'
 import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { workloads } from '../recipes/workloads.js'
-import { isCopyHost } from './addresses.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
 import { refusesHandshakes } from './draw-settings.js'
@@ -25,8 +23,10 @@ import { AbstractState } from './oracle/abstract-state.js'
 import { ActiveMembers, checkRefusal } from './oracle/active-members.js'
 import { ClientHistory, type SharedHistory } from './oracle/client-history.js'
 import { CommitOrder } from './oracle/commit-order.js'
+import { checkContact } from './oracle/contacts.js'
 import { Handshakes } from './oracle/handshake.js'
 import { InjectedFaults } from './oracle/injected-faults.js'
+import { MachineSteps } from './oracle/machine-steps.js'
 import { Roles } from './oracle/roles.js'
 import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
@@ -36,8 +36,6 @@ import { SpecOrder } from './oracle/spec-order.js'
 import { checkStop } from './oracle/stops.js'
 import { Timeliness } from './oracle/timeliness.js'
 import { describe, Violation } from './oracle/violation.js'
-import { service } from '../../../spec/service/standard-service.js'
-import { ServerValidator } from '../../compare/traces/server-validator.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { ReachedStates } from './reached.js'
 import { ReadOnlyReader } from './read-only-reader.js'
@@ -70,7 +68,7 @@ export class SimulatedEnsemble {
   private readonly tracer: EnsembleOptions['tracer']
   /** The first violation. */
   violation: Violation | undefined
-  private readonly validators = new Map<string, ServerValidator>()
+  private readonly steps: MachineSteps
   readonly reached = new ReachedStates()
   readonly counts = { commits: 0, elections: 0 }
   /** Whether a watchdog has acted. */
@@ -88,7 +86,6 @@ export class SimulatedEnsemble {
   /** Undefined in a steered run, whose timeouts are steps. */
   private readonly timeliness: Timeliness | undefined
   private readonly hosts: readonly string[]
-  private readonly settings: Settings
   private clientsBegun = 0
   private administrating: EnsembleClient | undefined
 
@@ -138,9 +135,10 @@ export class SimulatedEnsemble {
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
     if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
-    this.settings = specSettings(config)
+    const settings = specSettings(config)
+    this.steps = new MachineSteps(settings)
     this.order = new SpecOrder({
-      settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
+      settings: { ...settings, localSessions, localSessionsUpgrading: true },
       maxTransactionLength: limits.transaction,
       requestOf: (session, xid) => this.histories.get(session)?.requestOf(xid),
       served: (session, reply) => this.histories.get(session)?.served(reply),
@@ -222,7 +220,7 @@ export class SimulatedEnsemble {
           tracesClients: small === undefined && seed % clientsTraced === 0,
           beforeStart: () => this.operator?.beforeStart(this.member(sid)),
           started: () => this.operator?.started(this.member(sid)),
-          contacts: this.operator && ((machine) => this.checkContact(this.host(sid), machine)),
+          contacts: this.operator && ((to) => this.validate(() => checkContact(this.host(sid), to))),
           failed: (of, error) => this.failed(of, error),
         }),
     )
@@ -287,14 +285,6 @@ export class SimulatedEnsemble {
   /** Whether the last committed write is on a server's disk. */
   hasAllWrites({ disk }: SimulatedMember): boolean {
     return this.disks.holds(disk, this.commits.last)
-  }
-
-  /** RECONFIGURATION-56: no server of one ensemble contacts the other. */
-  checkContact(from: string, to: string): void {
-    if (isCopyHost(from) !== isCopyHost(to))
-      this.fail(
-        new Violation('RECONFIGURATION-56', `${from} connects to ${to}, which belongs to another ensemble`),
-      )
   }
 
   /** @param requests its requests, instead of the usual ones */
@@ -381,19 +371,7 @@ export class SimulatedEnsemble {
     this.tracer?.(event)
     this.validate(() => this.proof?.stepped(this.member(sid), event))
     if (event.before !== event.after) this.reached.mayHaveTurned()
-    this.validate(() => {
-      const { neededFile } = this.member(sid)
-      if (neededFile !== undefined && event.input.type === 'BEGIN')
-        throw new Violation(
-          'BROADCAST-66',
-          `server ${sid} can't write ${neededFile}, but begins another role`,
-        )
-      // A server's first event begins a new process.
-      if (event.seq === 1) this.validators.set(event.server, new ServerValidator(service, this.settings))
-      const rejection = this.validators.get(event.server)?.accept(event)
-      if (rejection === undefined) return
-      throw new Violation(rejection.rule, `${rejection.why}; the spec allows ${rejection.allowed.join(', ')}`)
-    })
+    this.validate(() => this.steps.check(this.member(sid), event))
   }
 
   /** A server has stopped by itself. It is restarted. */

@@ -297,8 +297,7 @@ export class SimulatedMember {
   private needsReconfigKey(): boolean {
     if (this.zooCfg.isEdited && versionOf(this.zooCfg.active) === 0n) return true
     const { active } = durable.lists(this.disk)
-    if (active === undefined || !hasSameVotes(active, this.zooCfg.active)) return false
-    return startsAsStatic(this.createLists())
+    return !!active && hasSameVotes(active, this.zooCfg.active) && startsAsStatic(this.createLists())
   }
 
   private createLists(): StoredLists {
