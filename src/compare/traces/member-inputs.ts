@@ -116,7 +116,7 @@ export function checkMemberEvent({ subsystem, input, vars }: TraceLine): void {
   if (vars?.queued !== undefined) checkFields(vars, input.type, { queued: 'boolean' })
   if (needed === learner.BEGIN && input.configVersion !== undefined)
     checkFields(input, input.type, { configVersion: 'bigint' })
-  if (needed === learner.BEGIN && input.adoptsAfter !== undefined)
+  if ((needed === learner.BEGIN || needed === leader.BEGIN) && input.adoptsAfter !== undefined)
     checkFields(input, input.type, { adoptsAfter: 'bigint' })
   if (needed === leader.BEGIN && input.seenVersion !== undefined)
     checkFields(input, input.type, { configVersion: 'bigint', seenVersion: 'bigint' })

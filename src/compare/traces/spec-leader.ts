@@ -112,14 +112,14 @@ const joined = (turns: readonly LeaderTurn[]): LeaderTurn => ({
   transitions: turns.flatMap(({ transitions }) => transitions),
 })
 
-/** A learner's version for the spec. A leader without `reconfigEnabled` may accept a later one of a first list (BROADCAST-105). */
+/** A learner's version for the spec. A leader without `reconfigEnabled` may accept a first list or an overridden one (BROADCAST-105). */
 export function countVersion(
   { configVersion = 0n }: { readonly configVersion?: bigint },
-  { reconfigEnabled }: LeaderBegins,
+  { reconfigEnabled, adoptsAfter = 0n }: LeaderBegins,
   { ensemble }: LeaderContext,
 ): { readonly configVersion: number } {
   const version = Number(configVersion)
-  const isAccepted = reconfigEnabled === false && counterOf(version) === 0
+  const isAccepted = reconfigEnabled === false && (counterOf(version) === 0 || configVersion <= adoptsAfter)
   return { configVersion: isAccepted ? Math.min(version, ensemble.version ?? 0) : version }
 }
 

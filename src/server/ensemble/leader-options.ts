@@ -39,7 +39,7 @@ export function traceBeginning(
   { config, configuration, trace }: RoleParts,
   { acceptedEpoch, currentEpoch, lastZxid, committedLog }: LeaderOptions,
 ): void {
-  const { version, seen } = configuration
+  const { version, seen, overridden } = configuration
   trace?.leaderBegins(
     {
       acceptedEpoch,
@@ -48,6 +48,7 @@ export function traceBeginning(
       ...(config.reconfigEnabled || isFromReconfig(seen)
         ? { configVersion: version, seenVersion: seen.version ?? 0n, reconfigEnabled: config.reconfigEnabled }
         : {}),
+      ...(!config.reconfigEnabled && overridden > 0n ? { adoptsAfter: overridden } : {}),
       ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}),
     },
     committedLog.toArray().map(({ header }) => header.zxid),

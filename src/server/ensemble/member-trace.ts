@@ -50,6 +50,7 @@ type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZx
   /** The version of its seen configuration. A leader with a static list has neither version. */
   readonly seenVersion?: bigint
   readonly reconfigEnabled?: boolean
+  readonly adoptsAfter?: bigint
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync?: boolean
 }

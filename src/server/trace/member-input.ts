@@ -118,6 +118,8 @@ export interface LeaderBegins extends RoleBegins {
   readonly seenVersion?: bigint
   /** Present with the versions. Earlier traces have versions only if it is true. */
   readonly reconfigEnabled?: boolean
+  /** RECONFIGURATION-54: it adopts only the reconfigs after this zxid. Absent if none is overridden. */
+  readonly adoptsAfter?: bigint
   readonly forceSnapSync?: boolean
 }
 
