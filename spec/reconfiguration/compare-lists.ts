@@ -41,6 +41,10 @@ export const hasSameVoters = (self: Sid, one: List, other: List): boolean =>
   hasSameVotes(one, other) &&
   one.participants.every((sid) => sid === self || addressIn(one, sid) === addressIn(other, sid))
 
+/** Whether `theirs` have each server of `ours` but `self`, at its address. */
+export const knowsOthers = (self: Sid, ours: List, theirs: Lists): boolean =>
+  linesOf([ours]).every(({ sid, address }) => sid === self || hasLine(theirs, sid, address))
+
 /** Whether `ours` name a server of `theirs` other than `self`. */
 export const namesAnother = (self: Sid, ours: Lists, theirs: Lists): boolean =>
   linesOf(ours).some(

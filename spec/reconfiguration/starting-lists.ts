@@ -6,6 +6,7 @@ import {
   hasSameLines,
   hasSameVoters,
   hasSameVotes,
+  knowsOthers,
   type List,
   namesAnother,
   sharesAddress,
@@ -76,7 +77,7 @@ export const decide: Decide = (sid, written, folder) => {
 
   const isKeyDropped = !reconfigEnabled && (folder.wasEnabled || !isEarlier)
   if (ownsData && listed.version === 0 && isKeyDropped && data.every(hasListedVoters))
-    return override('static', written, folder)
+    return knowsOthers(sid, listed, data) ? override('static', written, folder) : null
 
   const isLater = listed.version > versionOf(active)
   const isActive = listed.version > 0 && listed.version === active?.version && hasSameVotes(listed, active)

@@ -30,9 +30,9 @@ const scripted = (servers: number, ...faults: TimedFault[]): Schedule => ({
   duration: faults.at(-1)!.at + 500,
   faults,
 })
-const reconfigure = (at: number, voters: number[]): TimedFault => ({
+const reconfigure = (at: number, voters: number[], observers: number[] = []): TimedFault => ({
   at,
-  fault: { type: 'reconfigure', voters, observers: [], moved: [] },
+  fault: { type: 'reconfigure', voters, observers, moved: [] },
 })
 const edit = (at: number, sid: number, change: Partial<ListEdit>): TimedFault => ({
   at,
@@ -78,6 +78,18 @@ for (const [title, schedule, outcome, mistake, found] of [
     { 'refusal of a copy, then override': 3 },
     'copied-reconfig-taken-for-its-own',
     /^RECONFIGURATION-56: copy\d connects to server\d/,
+  ],
+  [
+    'a static list with a foreign observer is refused',
+    scripted(
+      3,
+      reconfigure(2000, [2, 3], [1]),
+      edit(3000, 3, { list: 'partlyForeign', reconfigEnabled: false }),
+      edit(5000, 1, {}),
+    ),
+    { 'refusal, then the advised list': 1 },
+    'static-list-with-a-foreign-observer',
+    /^RECONFIGURATION-56: server3 connects to copy1/,
   ],
   [
     'a server accepts the zoo.cfg that it maintains',
@@ -127,6 +139,14 @@ test.serial(
       violation: undefined,
       operator: { 'override of a server that lags': 1 },
     })
+  },
+)
+
+test.serial(
+  'BROADCAST-105: a static leader with a pending reconfig accepts a learner with the overridden one',
+  async (t) => {
+    const schedule = readSchedule(readFileSync('test/simulate/overridden-learner.json', 'utf8'))
+    t.is((await runSchedule(schedule)).violation, undefined)
   },
 )
 

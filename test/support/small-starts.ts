@@ -32,7 +32,7 @@ const listsOf = (lines: string, versions: string) =>
 /** Each input of server 1 takes one of these values. */
 const choices = {
   listed: listsOf(
-    '1, 1x, 1w, 1l, 1 2, 1w 2, 1x 2, 1 2x, 1x 2x, 1l 2l, 1 2 3, 1 2 3x, 1w 2 3, 1o 2 3, 2 3',
+    '1, 1x, 1w, 1l, 1 2, 1w 2, 1x 2, 1 2x, 1x 2x, 1l 2l, 1 2 3, 1 2 3x, 1w 2 3, 1o 2 3, 2 3, 1 2 3o',
     '0.0 1.0 1.2 1.3 2.0',
   ),
   listedNext: [undefined, both('1 2 3 @2.1')],

@@ -44,6 +44,12 @@ export function hasSameVoters(sid: bigint, ours: EnsembleConfig, theirs: Ensembl
   return hasSameVotes(ours, theirs) && others.every((line) => isAmong(line, known))
 }
 
+/** Whether `theirs` have each other server of `ours`, at its address. */
+export function knowsOtherServers(sid: bigint, ours: EnsembleConfig, theirs: Lists): boolean {
+  const known = linesOf(theirs)
+  return linesOf([ours]).every((line) => line[0] === sid || isAmong(line, known))
+}
+
 export const hasAddressOf = (one: Member, other: Member): boolean =>
   addressesOf(one).some((address) => addressesOf(other).some((each) => isSameAddress(each, address)))
 

@@ -8,7 +8,7 @@ import {
   verifierOf,
   versionOf,
 } from '../config/ensemble-config.js'
-import { agrees, hasSameVoters, namesOtherServer, sharesAddress } from './compare-lists.js'
+import { agrees, hasSameVoters, knowsOtherServers, namesOtherServer, sharesAddress } from './compare-lists.js'
 
 /** What a server finds at its start. */
 export interface FoundLists {
@@ -119,7 +119,8 @@ function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists 
   const isEarlier = history.earlier.some((list) => hasSameServers(list, listed))
   const isChanged = history.wasEnabled || !isEarlier
   if (!hasVersion && !reconfigEnabled && isChanged && all.every(hasListedVoters))
-    return override('static', found, data)
+    // An unknown observer may belong to another ensemble, whose reconfigs this server would adopt from its votes.
+    return knowsOtherServers(sid, listed, all) ? override('static', found, data) : contradicted
 
   const isEqual = hasVersion && versionOf(listed) === versionOf(active) && hasSameVotes(listed, active!)
   if (isNewer || isEqual) return keep('current', listed, found, data)

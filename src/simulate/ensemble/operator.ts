@@ -2,7 +2,7 @@
  * A simulated operator, who writes any list to a server's `zoo.cfg`, and follows the advice of a refusal. The exceptions of
  * RECONFIGURATION-56 are the only limits. The operator finds them on the disks, and never asks the server's decision.
  */
-import type { ConfigError } from '../../server/config/config-error.js'
+import { ConfigError } from '../../server/config/config-error.js'
 import { readConfigText } from '../../server/config/dynamic-config.js'
 import {
   type EnsembleConfig,
@@ -84,8 +84,14 @@ export class Operator {
     if (!readStored(member.disk).some(isFromReconfig)) this.count('return to a static list')
   }
 
-  /** Follows the advice of a refusal. Throws a {@link Violation} if the server had to start. */
-  refused(member: SimulatedMember, { message }: ConfigError): void {
+  /** Whether a server has stopped with a refusal, whose advice the operator then follows. */
+  followsAdvice(member: SimulatedMember, error: Error): boolean {
+    if (error instanceof ConfigError) this.refused(member, error)
+    return error instanceof ConfigError
+  }
+
+  /** Throws a {@link Violation} if the server had to start. */
+  private refused(member: SimulatedMember, { message }: ConfigError): void {
     const { sid, zooCfg } = member
     const lines = /in [^=]* has (server\..*?)\. First compare/.exec(message)?.[1]
     if (

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedData } from '../../server/ensemble/role.js'
-import { ConfigError, readConfig } from '../../server/config/read-config.js'
+import { readConfig } from '../../server/config/read-config.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
 import { livenessKeys, tickTime as livenessTick } from '../liveness/bounds.js'
@@ -378,12 +378,7 @@ export class SimulatedEnsemble {
   private failed(sid: bigint, error: Error): void {
     this.reached.mayHaveTurned()
     const member = this.member(Number(sid))
-    const { operator } = this
-    this.validate(() =>
-      operator !== undefined && error instanceof ConfigError
-        ? operator.refused(member, error)
-        : checkStop(member, error),
-    )
+    this.validate(() => this.operator?.followsAdvice(member, error) === true || checkStop(member, error))
     this.queue.after(1000, () => member.startIfDown())
   }
 }

@@ -16,6 +16,12 @@ const mistakes = [
     rules: ['RECONFIGURATION-52', 'RECONFIGURATION-56'],
   },
   {
+    id: 'static-list-with-a-foreign-observer',
+    find: 'knowsOtherServers(sid, listed, all)',
+    replace: 'true',
+    rules: ['RECONFIGURATION-52', 'RECONFIGURATION-56'],
+  },
+  {
     id: 'maintained-zoo-cfg-refused',
     find: 'if (!isNewestOwn)',
     replace: 'if (true)',
