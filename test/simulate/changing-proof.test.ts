@@ -1,5 +1,6 @@
 /** Simulated servers whose members change take only steps of the proved protocol, and servers with a mistake don't. */
 // runner: computes, large
+import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { makeZxid } from '../../spec/broadcast/zxid.js'
 import type { ObservedMember } from '../../spec/proof/observed.js'
@@ -7,7 +8,7 @@ import { drawSchedule, faultTypes } from '../../src/simulate/ensemble/draw-sched
 import { configTypes, operatorTypes } from '../../src/simulate/ensemble/fault.js'
 import { AbstractState } from '../../src/simulate/ensemble/oracle/abstract-state.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
-import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
+import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { firstSeed, isNight } from '../support/runs.js'
 import { runWith } from '../support/simulation/mutated-run.js'
 
@@ -51,6 +52,17 @@ test.serial(
         }),
     })
     t.like(result, { violation: undefined, reconfigurations: 0, proof: { reconfigs: 1 } })
+  },
+)
+
+test.serial(
+  'PROOF-85: a list that a leader activated just before its crash counts as committed',
+  async (t) => {
+    const schedule = readSchedule(readFileSync('test/simulate/unsynced-activation.json', 'utf8'))
+    t.like(await runSchedule(schedule, { followsProof: true }), {
+      violation: undefined,
+      proof: { excluded: undefined },
+    })
   },
 )
 

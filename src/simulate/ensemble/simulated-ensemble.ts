@@ -214,8 +214,7 @@ export class SimulatedEnsemble {
           established: (...of) => this.established(...of),
           stepped: (event) => this.checkStep(sid, event),
           synced: () => this.validate(() => this.proof?.synced(this.member(sid))),
-          renames:
-            schedule.settings && ((path) => this.validate(() => checkSnapshot(this.member(sid), path))),
+          renames: (path) => this.validate(() => this.checkRename(this.member(sid), path)),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: small === undefined && seed % clientsTraced === 0,
           beforeStart: () => this.operator?.beforeStart(this.member(sid)),
@@ -283,9 +282,7 @@ export class SimulatedEnsemble {
   }
 
   /** Whether the last committed write is on a server's disk. */
-  hasAllWrites({ disk }: SimulatedMember): boolean {
-    return this.disks.holds(disk, this.commits.last)
-  }
+  readonly hasAllWrites = ({ disk }: SimulatedMember): boolean => this.disks.holds(disk, this.commits.last)
 
   /** @param requests its requests, instead of the usual ones */
   addClient(requests?: Requests): EnsembleClient {
@@ -364,6 +361,11 @@ export class SimulatedEnsemble {
       if (this.administrator !== undefined) this.active.leads(sid, this.member(Number(sid)).kept.active)
       this.disks.leads(sid, epoch, this.commits.last)
     })
+  }
+
+  private checkRename(member: SimulatedMember, path: string): void {
+    if (this.schedule.settings !== undefined) checkSnapshot(member, path)
+    this.proof?.renames(member, path)
   }
 
   /** Checks every step of every server against the spec's machines. */

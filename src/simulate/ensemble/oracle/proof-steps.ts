@@ -13,7 +13,9 @@ import {
 import type { ObservedMember } from '../../../../spec/proof/observed.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { type EnsembleConfig, versionOf } from '../../../server/config/ensemble-config.js'
+import { parseListFile } from '../../../server/ensemble/list-file.js'
 import type { EstablishedData } from '../../../server/ensemble/role.js'
+import { listFiles } from '../../../server/ensemble/stored-lists.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { SimulatedMember } from '../simulated-member.js'
 import type { AbstractState } from './abstract-state.js'
@@ -110,6 +112,15 @@ export class ProofSteps {
     if (this.isOver || counterOf(active) === 0 || active <= this.lastActivated) return
     this.lastActivated = active
     this.result.reconfigs!++
+  }
+
+  /** A leader has committed what it activates. Its rename may survive a crash that comes before the sync. */
+  renames(machine: Machine, path: string): void {
+    if (this.isOver || !path.includes(listFiles.active) || !this.leads(machine)) return
+    const { active, acceptedEpoch } = this.stored.get(machine) ?? noDisk
+    const next = Number(versionOf(parseListFile(machine.disk.read(path), path).list))
+    if (next > active && this.roleOf(machine)!.isPastDiscovery)
+      this.follow(machine, { committed: [Math.max(next, makeZxid(acceptedEpoch, 0))] })
   }
 
   lostDisk(machine: Machine): void {
