@@ -4,16 +4,12 @@ import { inspect } from 'node:util'
 import { InputError } from '../check/model/input-error.js'
 import { CompileError } from '../core/machine/structure.js'
 import { runCommand } from './run-command.js'
+import { exitWhenUnread } from './terminal/closed-pipe.js'
 import { UsageError } from './usage.js'
 import { EncodingError } from '../base/text/decode-text.js'
 
-/** `zoospec ... | head` ends without an error. */
-function leaveWhenUnread(error: NodeJS.ErrnoException): void {
-  if (error.code !== 'EPIPE') throw error
-  process.exit(0)
-}
-process.stdout.on('error', leaveWhenUnread)
-process.stderr.on('error', leaveWhenUnread)
+process.stdout.on('error', exitWhenUnread)
+process.stderr.on('error', exitWhenUnread)
 
 /** A long help would scroll the error off the screen. */
 function shortened(help: string): string {

@@ -1,6 +1,7 @@
 /** Runs a command line: finds the verb, or prints help. */
 import { readFileSync } from 'node:fs'
 import { nearest } from '../base/text/nearest-name.js'
+import { succeedWhenUnread } from './terminal/closed-pipe.js'
 import { UsageError } from './usage.js'
 import { findVerb, overview, verbs } from './verbs.js'
 
@@ -22,6 +23,7 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   const found = findVerb(named)
   if (found === undefined) throw Object.assign(unknownVerb(named), { help: overview() })
   const { verb, rest } = found
+  if (verb.onlyPrints) succeedWhenUnread()
   const { syntax, main } = await verb.load()
   // Loaded on demand, so that `serve` finds the parser in its bundle.
   const help = async () => (await import('./arguments/syntax.js')).formatHelp(syntax, rest)

@@ -12,5 +12,7 @@ export interface Verb {
   /** One or more words. */
   readonly name: string
   readonly about: string
+  /** It has no verdict, so it may end with 0 as soon as its reader has left. */
+  readonly onlyPrints?: true
   readonly load: () => Promise<VerbModule>
 }

@@ -4,6 +4,7 @@ import { loadServe } from './serve/load-serve.js'
 import type { Verb } from './verb.js'
 
 const verb = (name: string, about: string, load: Verb['load']): Verb => ({ name, about, load })
+const printing = (one: Verb): Verb => ({ ...one, onlyPrints: true })
 
 const groups = {
   'Read the rules': [
@@ -56,10 +57,12 @@ const groups = {
     ),
     verb('proxy', 'check the traffic between clients and a server', () => import('./proxy/proxy-verb.js')),
     verb('trace check', 'check the trace of a server', () => import('./trace-check/trace-check-verb.js')),
-    verb(
-      'traces',
-      'generate test data from the spec, for any language',
-      () => import('./traces/traces-verb.js'),
+    printing(
+      verb(
+        'traces',
+        'generate test data from the spec, for any language',
+        () => import('./traces/traces-verb.js'),
+      ),
     ),
     verb(
       'simulate',
@@ -84,10 +87,12 @@ const groups = {
   'Manage data': [
     verb('backup', 'save all data of a server to a file', () => import('./backup/backup-verb.js')),
     verb('restore', 'replace all data of a server with a backup', () => import('./backup/restore-verb.js')),
-    verb('snapshot show', 'show a snapshot: sizes, znodes, data', () => import('./snapshot/show-verb.js')),
+    printing(
+      verb('snapshot show', 'show a snapshot: sizes, znodes, data', () => import('./snapshot/show-verb.js')),
+    ),
     verb('snapshot diff', 'compare two snapshots', () => import('./snapshot/diff-verb.js')),
     verb('snapshot verify', 'verify snapshots', () => import('./snapshot/verify-verb.js')),
-    verb('log show', 'print the transactions of a log', () => import('./log/show-verb.js')),
+    printing(verb('log show', 'print the transactions of a log', () => import('./log/show-verb.js'))),
     verb('log verify', 'verify transaction logs', () => import('./log/verify-verb.js')),
     verb('log recover', 'copy the intact records of a damaged log', () => import('./log/recover-verb.js')),
     verb(

@@ -199,3 +199,19 @@ onPosix(test)('a reader that has read enough ends the command quietly', (t) => {
     t.is(stderr, '', verb)
   }
 })
+
+onPosix(test)('a verb whose reader has left exits with 0 only if it has passed, or only prints', (t) => {
+  const status = (args: string) =>
+    spawnSync(
+      'bash',
+      ['-c', `"$0" "$1" ${args} 2>&1 | true; echo \${PIPESTATUS[0]}`, process.execPath, cliPath],
+      {
+        encoding: 'utf8',
+        timeout: 60_000,
+      },
+    ).stdout.trim()
+  t.is(status('configuration missing.cfg'), '1')
+  t.is(status('log verify missing'), '2')
+  t.is(status('proxy --target 127.0.0.1:1'), '141')
+  t.is(status('traces --model session'), '0')
+})

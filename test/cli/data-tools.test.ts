@@ -1,5 +1,5 @@
 /** `zoospec snapshot` and `zoospec log`, on the files of a server. */
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
@@ -75,6 +75,18 @@ test('snapshot diff names each change, or the subtrees that grew', async (t) => 
     grown.lines.map((line) => (JSON.parse(line) as { path: string }).path),
     ['/', '/a'],
   )
+})
+
+test('snapshot diff applies the logs of a data directory, and never passes what it has not compared', async (t) => {
+  const dataDir = await written(t, { snapCount: 1000 })
+  const [empty] = filesOf('snapshot', dataDir) as [string]
+  const { code, lines } = await run(snapshotDiff, empty, dataDir, '/a')
+  t.is(code, 1)
+  t.is(lines.at(-1), '11 added, 0 removed, 0 changed')
+  t.is((await run(snapshotDiff, dataDir, join(dataDir, 'version-2'))).code, 0)
+  await t.throwsAsync(run(snapshotDiff, dataDir, dataDir, '/b'), { message: /^neither tree has \/b;/ })
+  for (const log of filesOf('log', dataDir)) rmSync(log)
+  await t.throwsAsync(run(snapshotDiff, empty, dataDir), { message: /has no log .*; name \S+snapshot\.0 to/ })
 })
 
 test('snapshot verify names the damaged file, and what is wrong with it', async (t) => {

@@ -49,6 +49,9 @@ const fault = (text: string) =>
   `{"seed":1,"servers":3,"observers":1,"clients":2,"duration":1000,"faults":[{"at":5,"fault":${text}}]}`
 for (const [text, said] of [
   ['{', /^not JSON/],
+  ['{"localSession":true}', /^the file has the key "localSession"; expected seed, /],
+  [fault('{}').replace('"at"', '"for":1,"at"'), /^faults\[0\] has the key "for"; expected at, fault/],
+  [fault('{} ').replace('{', '{"overload":"true",'), /^"overload" is "true"; expected true or false/],
   ['[]', /^the file is \[\]; expected an object/],
   ['{"seed":-1}', /^"seed" is -1; expected a whole number of 0 or more/],
   ['{"seed":1,"servers":3,"observers":0,"clients":1,"duration":9}', /^"faults" is missing/],

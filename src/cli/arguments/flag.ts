@@ -1,5 +1,5 @@
 /** The flag types of the command-line parser. Each has its help text, and parses its argument into a typed value. */
-import { unexpected } from '../usage.js'
+import { unexpected, UsageError } from '../usage.js'
 import { checkWritable, checkWritableFolder } from './output-files.js'
 
 /** Throws a `UsageError` for a text that is no such value. @param name the flag with its dashes */
@@ -15,7 +15,7 @@ export interface Flag<Value = unknown> {
   /** The message if a required flag is not given. */
   readonly missing?: string
   /** Combines a text with the flag's earlier one. By default the last text counts. */
-  readonly combine?: (earlier: string, text: string) => string
+  readonly combine?: (earlier: string, text: string, name: string) => string
   /** Whether it may name a file of the package, such as `docs/bugs/zookeeper-4643.txt`. */
   readonly isInput?: true
   /** Whether the help's table leaves it to the verb's `moreHelp`. */
@@ -31,7 +31,10 @@ export function custom<Value>(label: string, about: string, read: Reader<Value>)
 }
 
 export const text = (label: string, about: string) => custom(label, about, (given) => given)
-export const inputFile = (label: string, about: string) => ({ ...text(label, about), isInput: true as const })
+export const inputFile = (label: string, about: string) => ({
+  ...single(text(label, about)),
+  isInput: true as const,
+})
 export const outputFile = (about: string) => custom('FILE', about, checkWritable)
 export const outputFolder = (about: string) => custom('DIR', about, checkWritableFolder)
 
@@ -40,6 +43,23 @@ export function required<Value>(flag: Flag<Value | undefined>, missing: string):
 }
 
 export const formerly = <Value>(alias: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, alias })
+
+/** A flag that says what to check. If the last text counted, the run would pass without checking the first. */
+export function single<Value>(flag: Flag<Value>): Flag<Value> {
+  const combine = (earlier: string, given: string, name: string) => {
+    if (earlier === given) return given
+    throw new UsageError(
+      `${name} is given twice, as "${earlier}" and "${given}"; expected one, and a run for each`,
+    )
+  }
+  return { ...flag, combine }
+}
+
+/** A flag with a list that commas separate. Repeated, its lists add up. */
+export const adding = <Value>(flag: Flag<Value>): Flag<Value> => ({
+  ...flag,
+  combine: (earlier, given) => `${earlier},${given}`,
+})
 
 export function repeated(label: string, about: string): Flag<readonly string[]> {
   // No argument can contain this character.

@@ -116,7 +116,7 @@ function splitArguments(
     if (value === undefined || (inline === undefined && value.startsWith('--')))
       throw new UsageError(`--${name} needs a value: ${label}`)
     const text = isInput ? shippedFile(value) : value
-    given.set(name, combine && given.has(name) ? combine(String(given.get(name)), text) : text)
+    given.set(name, combine && given.has(name) ? combine(String(given.get(name)), text, `--${name}`) : text)
   }
   return { positional, given }
 }

@@ -9,13 +9,9 @@ import type { Environment } from '../../server/config/environment/environment.js
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { findLoggedList } from '../../server/ensemble/logged-list.js'
 import { listsOnDisk } from '../../server/io/disk/configuration-files.js'
-import { FileDisk } from '../../server/io/disk/file-disk.js'
-import { nodeCompression as compression } from '../../server/io/disk/node-compression.js'
+import { previewRecovery } from '../../server/io/disk/preview-recovery.js'
 import { readSid } from '../../server/io/member.js'
-import { DryRunDisk } from '../../server/storage/dry-run-disk.js'
-import { foldersOf, makeFolders } from '../../server/storage/folders.js'
-import { recover } from '../../server/storage/recovery.js'
-import { treeOptions } from '../../server/tree-options.js'
+import { foldersOf } from '../../server/storage/folders.js'
 import { findGivenSid } from '../serve/container-files.js'
 
 /**
@@ -49,17 +45,5 @@ export function checkMembers(
 
 function readLoggedList(config: ServerConfig): EnsembleConfig | undefined {
   const folders = foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir))
-  const disk = new DryRunDisk(new FileDisk())
-  if (config.dataDirAutocreate && !existsSync(folders.logs)) disk.makeFolder(folders.logs)
-  makeFolders(disk, folders, false)
-  const { tree } = recover({
-    disk,
-    compression,
-    folders,
-    tree: treeOptions(config, compression, silent),
-    trustEmpty: config.snapshotTrustEmpty,
-    // Its warnings would report repairs that didn't happen.
-    logger: silent,
-  })
-  return findLoggedList(tree, silent)
+  return findLoggedList(previewRecovery(folders, config).tree, silent)
 }

@@ -21,11 +21,13 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ),
       "conform peer needs --launch 'COMMAND', which starts your server",
     ),
-    level: flag.choice(
-      peerLevels.join('|'),
-      'run only the cases of one level; implement a member in this order',
-      peerLevels,
-      { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
+    level: flag.single(
+      flag.choice(
+        peerLevels.join('|'),
+        'run only the cases of one level; implement a member in this order',
+        peerLevels,
+        { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
+      ),
     ),
     only: flag.repeated(
       'TEXT',

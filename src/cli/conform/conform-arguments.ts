@@ -44,32 +44,38 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     ),
     class: flag.choice('essential', 'fail only for what applications rely on', ['essential']),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
-    except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
+    except: flag.single(flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name')),
     case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
     variant: flag.inputFile(
       'FILE',
       'expect the answers of this variant of the spec; its new requests are not sent',
     ),
-    without: flag.custom(
-      'NAMES',
-      `features that the server lacks: ${Object.keys(features).join(', ')}`,
-      readFeatures,
+    without: flag.adding(
+      flag.custom(
+        'NAMES',
+        `features that the server lacks: ${Object.keys(features).join(', ')}`,
+        readFeatures,
+      ),
     ),
     release: flag.choice(
       releases.join('|'),
       'require the behaviour of this Apache release (default: detected)',
       releases,
     ),
-    configured: flag.custom(
-      'KEY=VALUE,...',
-      `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
-      readConfigured,
+    configured: flag.adding(
+      flag.custom(
+        'KEY=VALUE,...',
+        `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
+        readConfigured,
+      ),
     ),
     minutes: flag.whole('M', 'after the cases, run random programs and further combinations for M minutes', {
       max: 9999,
     }),
     seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
-    compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
+    compare: flag.single(
+      flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
+    ),
     'reply-timeout': flag.formerly(
       'patience',
       flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
@@ -81,9 +87,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     destructive: flag.toggle(
       'also run cases that may stop the server, or change znodes that are not their own',
     ),
-    launch: flag.text(
-      'COMMAND',
-      'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
+    launch: flag.single(
+      flag.text(
+        'COMMAND',
+        'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
+      ),
     ),
     // Cases name servers by one digit.
     servers: flag.whole('N', 'with --launch: start an ensemble of N servers', { max: 9, default: 1 }),

@@ -41,10 +41,12 @@ export const syntax = defineSyntax({
     servers: flag.whole('N', 'voting servers, {range}', { max: 9, default: 3 }),
     observers: flag.whole('N', 'observers, {range}', { min: 0, max: 9, default: 0 }),
     clients: flag.whole('N', 'clients, {range}', { max: 50, default: 4 }),
-    recipes: flag.custom(
-      'NAMES',
-      'clients use these recipes, such as lock,membership; "all" selects every recipe',
-      readRecipes,
+    recipes: flag.adding(
+      flag.custom(
+        'NAMES',
+        'clients use these recipes, such as lock,membership; "all" selects every recipe',
+        readRecipes,
+      ),
     ),
     'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
     overload: flag.toggle(
@@ -57,8 +59,10 @@ export const syntax = defineSyntax({
       max: 100_000,
       default: 2,
     }),
-    faults: flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
-      readNames(text, name, [...faultTypes(), ...configTypes, ...stallingTypes]),
+    faults: flag.adding(
+      flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
+        readNames(text, name, [...faultTypes(), ...configTypes, ...stallingTypes]),
+      ),
     ),
     proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
     schedule: flag.inputFile('FILE', 'replay the schedule of an earlier run'),

@@ -1,6 +1,7 @@
 /** `zoospec snapshot diff`: compares two snapshots znode by znode, or by subtrees. */
 import type { Acl } from '../../../spec/vocabulary/index.js'
 import { amount } from '../../base/text/format-numbers.js'
+import { InputError } from '../../check/model/input-error.js'
 import { crc32Of } from '../../core/tree/digest/crc32.js'
 import { znodeDigest } from '../../core/tree/digest/znode-digest.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
@@ -9,15 +10,15 @@ import * as flag from '../arguments/flag.js'
 import { isWithin, pathOf } from '../arguments/stored-values.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { type LongOutput, standardOutput } from '../terminal/output.js'
+import { openTree, type TreeScan } from './compared-tree.js'
 import { shownPath } from './format-znode.js'
-import { scanSnapshot, snapshotsAt } from './snapshot-file.js'
 import { SubtreeSizes } from './subtree-sizes.js'
 
 export const syntax = defineSyntax({
   usage: 'snapshot diff A B [PATH] [...]',
   about: `Prints each znode that was added (+), removed (-) or changed (~) from snapshot A to snapshot B, at and below PATH.
-A data directory stands for its newest snapshot.
-Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read, or is damaged.`,
+A data directory stands for its tree, with its logs applied.
+Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read or is damaged, a folder lacks its logs, or neither tree has PATH.`,
   positional: { min: 2, max: 3, missing: 'zoospec snapshot diff needs two snapshots' },
   flags: {
     bytes: flag.whole('N', 'compare subtrees, and print those whose data grew or shrank by N bytes or more'),
@@ -31,8 +32,9 @@ Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read,
 })
 
 interface Comparison {
-  readonly before: string
-  readonly after: string
+  /** Each visits the znodes at and below `top`. */
+  readonly before: TreeScan
+  readonly after: TreeScan
   readonly top: string
   readonly output: LongOutput
   readonly isJson: boolean
@@ -45,8 +47,8 @@ export async function main(args: readonly string[], output = standardOutput()): 
   const hasThreshold = flags.bytes !== undefined || flags.znodes !== undefined
   const min = hasThreshold ? Infinity : 1
   const { bytes = min, znodes = min, depth } = flags
-  const [before, after] = [snapshotsAt(a).at(-1)!, snapshotsAt(b).at(-1)!]
-  const comparison = { before, after, top: pathOf(below), output, isJson: flags.json }
+  const top = pathOf(below)
+  const comparison = { ...belowTop(openTree(a), openTree(b), top), top, output, isJson: flags.json }
   const isBySubtree = hasThreshold || flags.given.has('depth')
   const found = isBySubtree
     ? await compareSubtrees(comparison, depth, bytes, znodes)
@@ -55,13 +57,32 @@ export async function main(args: readonly string[], output = standardOutput()): 
   return found === 0 ? 0 : 1
 }
 
+/** Restricts two scans to a subtree. The second one throws if neither has it, because a misspelt path would compare nothing. */
+function belowTop(first: TreeScan, second: TreeScan, top: string): Pick<Comparison, 'before' | 'after'> {
+  let isFound = false
+  const restrict =
+    (scan: TreeScan): TreeScan =>
+    (visit, pause) =>
+      scan((path, node) => {
+        if (!isWithin(path, top)) return
+        isFound = true
+        visit(path, node)
+      }, pause)
+  return {
+    before: restrict(first),
+    async after(visit, pause) {
+      await restrict(second)(visit, pause)
+      if (!isFound)
+        throw new InputError(`neither tree has ${top}; expected the path of a znode in one of them`)
+    },
+  }
+}
+
 /** @returns how many znodes differ */
-async function compareZnodes({ before, after, top, output, isJson }: Comparison): Promise<number> {
+async function compareZnodes({ before, after, output, isJson }: Comparison): Promise<number> {
   const index = new ZnodeIndex()
   const mark = znodeMarker()
-  await scanSnapshot(before, (path, node) => {
-    if (isWithin(path, top)) index.add(path, mark(path, node))
-  })
+  await before((path, node) => index.add(path, mark(path, node)))
   const counts = { added: 0, removed: 0, changed: 0 }
   const print = (change: keyof typeof counts, path: string, why: readonly string[], bytes: number) => {
     counts[change]++
@@ -79,11 +100,8 @@ async function compareZnodes({ before, after, top, output, isJson }: Comparison)
     else if (earlier.digest !== now.digest || earlier.acl !== now.acl)
       print('changed', path, reasons(earlier, now), now.bytes)
   }
-  await scanSnapshot(
-    after,
-    (path, node) => {
-      if (isWithin(path, top)) visit(path, mark(path, node))
-    },
+  await after(
+    (path, node) => visit(path, mark(path, node)),
     () => output.flush(),
   )
   for (const [path, { bytes }] of index.left()) print('removed', path, [], bytes)
@@ -114,11 +132,9 @@ async function compareSubtrees(
   minBytes: number,
   minZnodes: number,
 ): Promise<number> {
-  const sizesOf = async (file: string) => {
+  const sizesOf = async (scan: TreeScan) => {
     const sizes = new SubtreeSizes(top, depth)
-    await scanSnapshot(file, (path, node) => {
-      if (isWithin(path, top)) sizes.add(path, node)
-    })
+    await scan((path, node) => sizes.add(path, node))
     return sizes.sizes
   }
   const [earlier, later] = [await sizesOf(before), await sizesOf(after)]

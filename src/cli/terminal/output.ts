@@ -1,5 +1,4 @@
 /** The output interface of subcommands, which tests can replace, and its implementation for the terminal: width, colours and progress line. */
-import { once } from 'node:events'
 import { paintFor, type Look } from '../../base/text/colors.js'
 import type { ProgressSink } from '../../check/report/progress-line.js'
 
@@ -43,7 +42,8 @@ export function standardOutput(): LongOutput {
       if (lines.length === 0) return
       const text = `${lines.join('\n')}\n`
       lines = []
-      if (!process.stdout.write(text)) await once(process.stdout, 'drain')
+      // A failed write calls back too, and `closed-pipe.ts` handles its error.
+      await new Promise((resolve) => process.stdout.write(text, resolve))
     },
   }
 }

@@ -107,6 +107,21 @@ type Field =
   | 'rate'
   | readonly string[]
 
+const scheduleKeys = Object.keys({
+  seed: true,
+  servers: true,
+  observers: true,
+  clients: true,
+  duration: true,
+  localSessions: true,
+  recipes: true,
+  overload: true,
+  liveness: true,
+  settings: true,
+  memberSettings: true,
+  faults: true,
+} satisfies Record<keyof Schedule, true>)
+
 const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 
 export function scheduleText({ faults, ...rest }: Schedule): string {
@@ -123,11 +138,16 @@ export function readSchedule(text: string): Schedule {
   } catch (error) {
     throw new ScheduleError(`not JSON: ${(error as Error).message}`)
   }
-  const given = record(value, 'the file')
+  const given = record(value, 'the file', scheduleKeys)
   const number = (key: string, min: number) => {
     const found = given[key]
     if (isWhole(found) && found >= min) return found
     throw new ScheduleError(`"${key}" is ${JSON.stringify(found)}; expected a whole number of ${min} or more`)
+  }
+  const isSet = (key: string) => {
+    const found = given[key] ?? false
+    if (typeof found === 'boolean') return found
+    throw new ScheduleError(`"${key}" is ${JSON.stringify(found)}; expected true or false`)
   }
   const size = {
     seed: number('seed', 0),
@@ -135,8 +155,8 @@ export function readSchedule(text: string): Schedule {
     observers: number('observers', 0),
     clients: number('clients', 1),
     duration: number('duration', 1),
-    ...(given['localSessions'] === true ? { localSessions: true } : {}),
-    ...(given['overload'] === true ? { overload: true } : {}),
+    ...(isSet('localSessions') ? { localSessions: true } : {}),
+    ...(isSet('overload') ? { overload: true } : {}),
     ...('recipes' in given ? { recipes: readRecipes(given['recipes']) } : {}),
     ...('liveness' in given ? { liveness: readPhase(given['liveness'], number('servers', 1)) } : {}),
   }
@@ -203,7 +223,7 @@ function readRecipes(value: unknown): readonly string[] {
 }
 
 function readPhase(value: unknown, servers: number): LivenessPhase {
-  const { quorum, socketBuffer, timing } = record(value, '"liveness"')
+  const { quorum, socketBuffer, timing } = record(value, '"liveness"', ['quorum', 'socketBuffer', 'timing'])
   const isVoter = (sid: unknown): sid is number => isWhole(sid) && sid >= 1 && sid <= servers
   if (!Array.isArray(quorum) || !quorum.every(isVoter) || 2 * new Set(quorum).size <= servers)
     throw new ScheduleError(
@@ -217,7 +237,7 @@ function readPhase(value: unknown, servers: number): LivenessPhase {
 }
 
 function readTiming(value: unknown): Timing {
-  const given = record(value, 'liveness.timing')
+  const given = record(value, 'liveness.timing', ['tickTime', 'initLimit', 'syncLimit'])
   const read = (key: keyof Timing, min: number, max: number) => {
     const found = given[key]
     if (isWhole(found) && found >= min && found <= max) return found
@@ -252,7 +272,7 @@ function checkPhase(
 }
 
 function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>): TimedFault {
-  const { at, fault } = record(value, place)
+  const { at, fault } = record(value, place, ['at', 'fault'])
   if (!isWhole(at) || at < 0)
     throw new ScheduleError(`${place}.at is ${JSON.stringify(at)}; expected milliseconds of 0 or more`)
   const given = record(fault, `${place}.fault`)
@@ -334,8 +354,11 @@ function problemOf(field: Field, value: unknown, { servers, observers }: Omit<Sc
   }
 }
 
-function record(value: unknown, place: string): Record<string, unknown> {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value))
-    return value as Record<string, unknown>
-  throw new ScheduleError(`${place} is ${JSON.stringify(value)}; expected an object`)
+/** @param keys all that it may have, since a run would pass without what a misspelt key asks for */
+function record(value: unknown, place: string, keys?: readonly string[]): Record<string, unknown> {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new ScheduleError(`${place} is ${JSON.stringify(value)}; expected an object`)
+  const other = Object.keys(value).find((key) => keys?.includes(key) === false)
+  if (other === undefined) return value as Record<string, unknown>
+  throw new ScheduleError(`${place} has the key ${JSON.stringify(other)}; expected ${keys!.join(', ')}`)
 }

@@ -1,0 +1,18 @@
+/** Ends the command when the reader of its output has left, as in `zoospec check | head`. An unfinished run never exits with 0. */
+
+/** The code of a process that SIGPIPE has ended. */
+const brokenPipe = 141
+/** Milliseconds in which a verb that has printed its result can still return its own exit code. */
+const grace = 1000
+
+export function exitWhenUnread(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error
+  setTimeout(() => process.exit(process.exitCode ?? brokenPipe), grace).unref()
+}
+
+/** For a verb that only prints, a reader that has read enough is a success. */
+export function succeedWhenUnread(): void {
+  process.stdout.once('error', (error: NodeJS.ErrnoException) => {
+    if (error.code === 'EPIPE') process.exit(0)
+  })
+}
