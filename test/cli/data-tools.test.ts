@@ -89,6 +89,15 @@ test('snapshot diff applies the logs of a data directory, and never passes what 
   await t.throwsAsync(run(snapshotDiff, empty, dataDir), { message: /has no log .*; name \S+snapshot\.0 to/ })
 })
 
+test('FILES-32: zeros follow the last record of a closed log, and of a recovered one', async (t) => {
+  const dataDir = await written(t)
+  const logs = filesOf('log', dataDir)
+  const recovered = join(dataDir, 'recovered')
+  await run(logRecover, logs.at(-1)!, '--out', recovered)
+  for (const file of [...logs, recovered])
+    t.deepEqual(readFileSync(file).subarray(-12), Buffer.alloc(12), file)
+})
+
 test('snapshot verify names the damaged file, and what is wrong with it', async (t) => {
   const dataDir = await written(t)
   const whole = filesOf('snapshot', dataDir).at(-1)!

@@ -6,7 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { JuteWriter } from '../../core/wire/index.js'
-import { logHeader, writeRecord } from '../../server/storage/log/log-format.js'
+import { logEnd, logHeader, writeRecord } from '../../server/storage/log/log-format.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { standardOutput } from '../terminal/output.js'
@@ -82,6 +82,7 @@ class RecoveredLog {
 
   close(): void {
     this.flush()
+    this.file.append(logEnd)
     this.file.close()
     disk.fsyncFile(this.path)
   }

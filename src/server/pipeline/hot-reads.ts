@@ -14,7 +14,7 @@ export function isHot(type: number): boolean {
   return type === OpCode.getData || type === OpCode.exists
 }
 
-/** Decodes the request's record and encodes the reply. Throws a MarshallingError for an invalid record. @returns its path */
+/** Decodes the request's record and encodes the reply. Throws a MarshallingError for an invalid record. @returns its path; undefined if the read fails */
 export function answerHot(
   state: Database,
   type: number,
@@ -23,7 +23,7 @@ export function answerHot(
   connection: ConnectionNumber,
   reader: JuteReader,
   out: JuteWriter,
-): string {
+): string | undefined {
   const path = reader.string()
   const watch = reader.bool()
   const node = state.tree.get(path)
@@ -37,11 +37,10 @@ export function answerHot(
     writeStatOf(out, node, state.tree.shownOwner(node))
   }
   out.endFrame(frame)
-  if (!watch) return path
-  if (err === ErrorCode.Ok || (type === OpCode.exists && err === ErrorCode.NoNode)) {
+  if (watch && (err === ErrorCode.Ok || (type === OpCode.exists && err === ErrorCode.NoNode))) {
     state.watches.add('data', path, connection)
   }
-  return path
+  return err === ErrorCode.Ok ? path : undefined
 }
 
 function errorOf(

@@ -44,7 +44,7 @@ export class Replies {
     const bytes = out.length - before
     this.answered(connection, bytes, type, xid, state.lastZxid, context.now())
     context.metrics.reads.add(0) // within one input no time passes
-    this.reads.read(path, bytes, context.inputs)
+    if (path !== undefined) this.reads.read(path, bytes, context.inputs)
   }
 
   /** Answers a request that needs no replication, once all earlier ones of its session are answered. */
@@ -119,12 +119,12 @@ export class Replies {
     if (bytes > context.parts.limits.maxReplyLength)
       context.evict(connection, 'maxReplyLength', `a reply of ${bytes} bytes fits no frame`)
     context.trace?.reply(connection, reply)
-    this.measure(pending, bytes)
+    this.measure(pending, bytes, reply.err)
     this.answered(connection, bytes, pending.type, pending.xid, reply.zxid, pending.arrived)
     if (connection.isFinishing && connection.session.outstanding === 0) connection.step({ type: 'ANSWERED' })
   }
 
-  private measure(pending: PendingRequest, bytes: number): void {
+  private measure(pending: PendingRequest, bytes: number, err: number): void {
     const { transaction, request, arrived } = pending
     const { metrics, slow } = this.context
     const took = this.context.now() - arrived
@@ -133,7 +133,7 @@ export class Replies {
     if (transaction !== undefined) metrics.updates.add(took)
     else {
       metrics.reads.add(took)
-      if (path !== null) this.reads.read(path, bytes, this.context.inputs)
+      if (path !== null && err === ErrorCode.Ok) this.reads.read(path, bytes, this.context.inputs)
     }
   }
 

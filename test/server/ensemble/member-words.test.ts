@@ -15,6 +15,9 @@ test('mntr, srvr and conf report learners, proposals and members', async (t) => 
   )
   const client = await pair.client(2)
   await client.request({ op: 'setData', path: '/', data: Buffer.alloc(100), version: -1 })
+  await client.request({ op: 'exists', path: '/missing/a', watch: false })
+  await client.request({ op: 'getChildren', path: '/missing/a', watch: false })
+  t.notRegex(await word(2, 'mntr'), /missing_read/)
   const [leader, observer] = [await metrics(1), await metrics(2)]
   t.like(leader, {
     zk_server_state: 'leader',

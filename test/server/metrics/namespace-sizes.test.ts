@@ -1,6 +1,7 @@
 /** Bytes by the first part of a path. */
 // runner: computes
 import test from 'ava'
+import { figuresOf } from '../../../src/server/metrics/figures.js'
 import { KeyedValues } from '../../../src/server/metrics/metric-group.js'
 import { NamespaceSizes } from '../../../src/server/metrics/namespace-sizes.js'
 import { ReadMeter } from '../../../src/server/metrics/read-meter.js'
@@ -40,4 +41,21 @@ test('the first of the reads that arrive together stands for all', (t) => {
 test('WIRE-84: a name of more than 255 characters has no figure of its own', (t) => {
   const name = 'n'.repeat(255)
   t.deepEqual(sizesOf([`/${name}/a`, `/${name}n/a`]), { [name]: 1, '/': 1 })
+})
+
+test('in mntr, no name of a client makes a key that collectors reject, or the same key twice', (t) => {
+  const names = ['app', 'a b', 'a:b', 'é', 'a\nzk_x', '/', '_', 'a.b-c']
+  const samples = names.map((key) => ({ labels: { key }, value: new Summary() }))
+  for (const [at, { value }] of samples.entries()) value.add(10 + at)
+  const figures = figuresOf([{ name: 'written', help: '', type: 'summary', detail: 'none', samples }])
+  t.deepEqual(
+    figures.filter(([name]) => name.startsWith('sum_')),
+    [
+      ['sum_app_written', 10],
+      ['sum___written', 16],
+      ['sum_a.b-c_written', 17],
+      ['sum_._written', 65],
+    ],
+  )
+  t.like(Object.fromEntries(figures), { 'min_._written': 11, 'max_._written': 15, 'avg_._written': '13.0' })
 })

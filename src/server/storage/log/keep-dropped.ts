@@ -8,7 +8,7 @@ import type { Logger } from '../../../base/platform/logger.js'
 import { type Disk, inFolder } from '../disk.js'
 import { reasonOf } from '../errors.js'
 import type { Folders } from '../folders.js'
-import { logHeader } from './log-format.js'
+import { logEnd, logHeader } from './log-format.js'
 import { LogReader } from './log-reader.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { droppedFolder, fileName, logsAfter, type NamedFile, sorted } from '../names.js'
@@ -44,6 +44,7 @@ export async function keepLater(
       file.append(logHeader())
       for (const { name, start, end } of range.places)
         await copy(disk, clock, inFolder(folders.logs, name), start, end, (chunk) => file.append(chunk))
+      file.append(logEnd)
     } finally {
       file.close()
     }

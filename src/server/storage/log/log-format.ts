@@ -23,6 +23,9 @@ export const endMark = 0x42
 /** In place of checksum and length, until they are known. */
 const unknownFrame = new Uint8Array(12)
 
+/** FILES-32: readers recognize the end of a log by a checksum and a length of 0. */
+export const logEnd: Uint8Array = new Uint8Array(12)
+
 /** FILES-30: a log's header. */
 export function logHeader(): Buffer {
   const header = Buffer.alloc(logHeaderSize)

@@ -15,7 +15,7 @@ import { inBackground } from '../background-disk.js'
 import { type BackgroundFile, type Disk, type DiskCallback, inFolder } from '../disk.js'
 import { reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
-import { logHeader, writeRecord } from './log-format.js'
+import { logEnd, logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
 import { assertLater, assertAtMost } from '../../../core/tree/zxid.js'
 import { transactionWeight } from '../../../core/tree/txn-size.js'
@@ -292,11 +292,11 @@ export class LogWriter {
     return file
   }
 
-  /** Removes the preallocated rest of the file, which the next start would search for records. */
+  /** Removes the preallocated rest of the file, which the next start would search for records. FILES-32: some zeros stay. */
   private trimPreallocated(): void {
-    const { file, size, allocated } = this
-    if (file === undefined || this.isFailed || allocated <= size) return
-    this.guard('cut', () => file.resize(size))
+    const { file, size } = this
+    if (file === undefined || this.isFailed) return
+    this.guard('cut', () => file.resize(size + logEnd.length))
   }
 
   /** Grows the file ahead of its records, so that an fsync rarely has to note a new size. */
