@@ -24,35 +24,49 @@ export class RepeatLimit {
 
   /** Logs a line, unless `max` lines of the given kind were logged in this period. `now` is in milliseconds. */
   write(given: string, now: number, fields: Readonly<Record<string, unknown>>, message: string): void {
-    const kind = this.kinds.has(given) || this.kinds.size < maxKinds ? given : 'others'
+    const kind = this.kindFor(given)
     let state = this.kinds.get(kind)
     if (state === undefined) this.kinds.set(kind, (state = { since: now, count: 0 }))
     if (++state.count <= this.max) this.log(fields, message)
   }
 
+  /** The kind under which a line is counted. */
+  kindFor(given: string): string {
+    return this.kinds.has(given) || this.kinds.size < maxKinds ? given : 'others'
+  }
+
+  /** Ends the period of a kind early, so that its next line is logged. */
+  reset(kind: string): void {
+    const count = this.kinds.get(kind)?.count ?? 0
+    this.kinds.delete(kind)
+    if (count > this.max)
+      this.log(
+        { kind, heldBack: count - this.max },
+        `${count - this.max} more of these in ${this.period / 1000} s`,
+      )
+  }
+
   /** Ends periods that are over. Called on ticks. */
   tick(now: number): void {
-    for (const [kind, { since, count }] of this.kinds) {
-      if (now - since < this.period) continue
-      this.kinds.delete(kind)
-      if (count > this.max)
-        this.log(
-          { kind, heldBack: count - this.max },
-          `${count - this.max} more of these in ${this.period / 1000} s`,
-        )
-    }
+    for (const [kind, { since }] of this.kinds) if (now - since >= this.period) this.reset(kind)
   }
 }
 
 const period = 60_000
+const maxServers = 1000
 
-/** A logger that repeats a line at most once a minute, so that a lasting problem doesn't fill the disk. */
+/**
+ * A logger that repeats a line at most once a minute, so that a lasting problem doesn't fill the disk. A line with the field `server`
+ * is no repeat if its level differs from that of the last line about that server: the state has changed.
+ */
 export class LimitedLogger implements Logger {
   readonly debug: Log
   readonly info: Log
   readonly warn: Log
   readonly error: Log
   private readonly limits: RepeatLimit[] = []
+  /** The limit, and so the level, of the last line about each server. */
+  private readonly levels = new Map<unknown, RepeatLimit>()
 
   constructor(
     logger: Logger,
@@ -77,7 +91,17 @@ export class LimitedLogger implements Logger {
     return (fields, message) => {
       const now = this.clock.elapsed()
       limit.tick(now)
+      if (this.changesLevel(fields['server'], limit)) limit.reset(limit.kindFor(message))
       limit.write(message, now, fields, message)
     }
+  }
+
+  private changesLevel(server: unknown, limit: RepeatLimit): boolean {
+    if (server === undefined) return false
+    const last = this.levels.get(server)
+    // A peer can claim any sid.
+    if (last === undefined && this.levels.size >= maxServers) this.levels.clear()
+    this.levels.set(server, limit)
+    return last !== undefined && last !== limit
   }
 }

@@ -57,6 +57,15 @@ test('an ephemeral znode without its session is a finding', async (t) => {
   t.deepEqual(await run(String(port)), { code: 1, text: '/held outlives its session 0x7\n' })
 })
 
+test('a server that demands authentication is reported as refusing, with its keys', async (t) => {
+  const ensemble = await Members.serving(t, 1, {
+    settings: ['enforce.auth.enabled=true', 'enforce.auth.schemes=digest'],
+  })
+  const { code, text } = await run(String(ensemble.addresses[0]!.port))
+  t.is(code, 1)
+  t.regex(text, /refuses clients that haven't authenticated \(.*enforce\.auth\.enabled\)/)
+})
+
 interface Changes {
   /** Answers to four-letter words. */
   readonly words?: Readonly<Record<string, string>>
@@ -114,6 +123,12 @@ test('only what servers really answer is compared, and the line names the rest',
     await ask(answering('hash', '80: 0', '80: 7', '80: 7')),
     /^0 .*digests equal at 0x80; not compared: the digest of zk1/,
   )
+  const refusal = 'hash is not executed because it is not in the whitelist.\n'
+  t.regex(
+    await ask(answering('hash', refusal, refusal, refusal)),
+    /digests \(zk1 and zk2 and zk3 refuse the four-letter word hash; add it to 4lw\.commands\.whitelist\)/,
+  )
+  t.regex(await ask(answering('srvr', refusal)), /^1 zk1 refuses the four-letter word srvr; add it to 4lw/)
   t.regex(await ask(answering('hash', '80: 0', '80: 7', '80: 8')), /^1 the digests .* zk2: 7; zk3: 8\n$/)
   t.regex(await ask([{ hidden: '/private' }]), /^0 .*not compared: the contents of 2 znodes/)
 

@@ -8,7 +8,7 @@ import { defaultConfig } from '../../src/server/config/config.js'
 import type { LogLine } from '../support/loggers.js'
 import { run } from './keys/keyed-server.js'
 import { serveFor } from '../support/server.js'
-import { eventually } from '../support/until.js'
+import { eventually, until } from '../support/until.js'
 
 /** Waits for a line with such a message, and returns its fields. */
 async function fieldsOf(
@@ -66,6 +66,20 @@ test('an expired session is logged with its client, if it is still connected', a
   const fields = await fieldsOf(t, lines, /^session expired: nothing from its client for 100 ms/)
   t.is(fields['session'], formatHex(silent.sessionId))
   t.regex(String(fields['peer']), /^127\.0\.0\.1:\d+$/)
+})
+
+test('each expiry is logged with its id and timeout, and without a cause that the server can’t know', async (t) => {
+  const config = { ...defaultConfig(), tickTime: 50, minSessionTimeout: 100 }
+  const { port, lines } = await serveFor(t, { config })
+  const clients = await Promise.all(Array.from({ length: 12 }, () => connectClient({ port, timeOut: 700 })))
+  for (const client of clients) client.destroy()
+  const expired = () => lines.filter(({ message }) => message.startsWith('session expired'))
+  await until('all have expired', () => expired().length === clients.length)
+  t.deepEqual(
+    new Set(expired().map(({ fields }) => fields['session'])),
+    new Set(clients.map(({ sessionId }) => formatHex(sessionId))),
+  )
+  for (const { message } of expired()) t.regex(message, /no activity is known within its timeout of 700 ms/)
 })
 
 test('a throttled handshake is counted once, and logged', async (t) => {

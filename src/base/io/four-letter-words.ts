@@ -13,10 +13,15 @@ export function ask(port: number, word: string, host = '127.0.0.1', timeout = 10
   })
 }
 
+/** Whether a server's answer is the refusal of a word. */
+export const isRefused = (answer: string): boolean => answer.includes('not in the whitelist')
+
 export interface ServerStatus {
   /** `leader`, `follower`, ...; undefined while the server serves no clients. */
   readonly mode: string | undefined
   readonly zxid: bigint
+  /** The server doesn't allow `srvr`. */
+  readonly isRefused?: true
 }
 
 /** What `srvr` reports; undefined where the server does not answer. */
@@ -27,6 +32,7 @@ export async function statusOf(
 ): Promise<ServerStatus | undefined> {
   const answer = await ask(port, 'srvr', host, timeout)
   if (answer === '') return undefined
+  if (isRefused(answer)) return { mode: undefined, zxid: 0n, isRefused: true }
   const zxid = BigInt(/^Zxid: (0x[0-9a-f]+)$/m.exec(answer)?.[1] ?? 0)
   return { mode: /^Mode: (\w+)$/m.exec(answer)?.[1], zxid }
 }

@@ -1,6 +1,6 @@
 /** Asks running servers who leads, which members they have, and whether their trees agree. It only reads. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ask, statusOf } from '../../base/io/four-letter-words.js'
+import { ask, isRefused, statusOf } from '../../base/io/four-letter-words.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { configPath } from '../../core/tree/paths.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
@@ -37,7 +37,10 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
   )
   const trees = opened.filter((each) => typeof each !== 'string')
   for (const name of opened)
-    if (typeof name === 'string') results.push({ findings: [`${name} serves, but opens no session`] })
+    if (typeof name === 'string')
+      results.push({
+        findings: [`${name} serves, but opens no session; a limit such as maxClientCnxns may refuse it`],
+      })
   try {
     results.push(await compareMembers(trees, addresses))
     const walked = await compareTrees(trees, reads)
@@ -69,7 +72,9 @@ async function rolesOf(addresses: readonly Address[]) {
     ...all.filter(({ status }) => status === undefined).map(({ name }) => `${name} does not answer`),
     ...all
       .filter(({ status }) => status !== undefined && status.mode === undefined)
-      .map(({ name }) => `${name} serves no clients, or doesn't allow the four-letter word srvr`),
+      .map(({ name, status }) =>
+        status!.isRefused ? describeRefusal([name], 'srvr') : `${name} serves no clients`,
+      ),
     ...withMode('read-only').map(({ name }) => `${name} has no quorum, and is read-only`),
     ...(all.length > 1 ? alone.map(({ name }) => `${name} is standalone, and belongs to no ensemble`) : []),
   ]
@@ -84,6 +89,9 @@ async function rolesOf(addresses: readonly Address[]) {
   }
 }
 
+const describeRefusal = (names: readonly string[], word: string): string =>
+  `${names.join(' and ')} ${names.length === 1 ? 'refuses' : 'refuse'} the four-letter word ${word}; add it to 4lw.commands.whitelist`
+
 /** Names of servers by what they answered; undefined if all answered the same. */
 function disagreement(answers: readonly (readonly [name: string, answer: string])[]): string | undefined {
   const groups = groupBy(answers, ([, answer]) => answer)
@@ -95,23 +103,36 @@ function disagreement(answers: readonly (readonly [name: string, answer: string]
 async function compareDigests(servers: readonly Address[]): Promise<ComparisonResult> {
   const all = await Promise.all(
     servers.map(async ({ name, port, host }) => {
-      const lines = [...(await ask(port, 'hash', host)).matchAll(/^([\da-f]+): (-?[1-9]\d*)$/gm)]
-      return { name, digests: new Map(lines.map(([, zxid, digest]) => [zxid!, digest!])) }
+      const answer = await ask(port, 'hash', host)
+      const lines = [...answer.matchAll(/^([\da-f]+): (-?[1-9]\d*)$/gm)]
+      return {
+        name,
+        isRefused: isRefused(answer),
+        digests: new Map(lines.map(([, zxid, digest]) => [zxid!, digest!])),
+      }
     }),
   )
+  const refusing = all.flatMap((each) => (each.isRefused ? [each.name] : []))
   const having = all.filter(({ digests }) => digests.size > 0)
   const zxid = [...(having[0]?.digests.keys() ?? [])].findLast((each) =>
     having.every(({ digests }) => digests.has(each)),
   )
   if (zxid === undefined || having.length < Math.min(2, all.length))
-    return { skipped: ['digests (the four-letter word hash has none in common)'] }
+    return {
+      skipped: [
+        `digests (${refusing.length > 0 ? describeRefusal(refusing, 'hash') : 'the four-letter word hash has none in common'})`,
+      ],
+    }
   const found = disagreement(having.map(({ name, digests }) => [name, digests.get(zxid)!]))
   return {
     findings: found === undefined ? [] : [`the digests of the trees differ at 0x${zxid}: ${found}`],
     done: [`digests equal at 0x${zxid}`],
     skipped: all
       .filter((each) => !having.includes(each))
-      .map(({ name }) => `the digest of ${name} (it has none)`),
+      .map(
+        ({ name }) =>
+          `the digest of ${name} (${refusing.includes(name) ? describeRefusal(['it'], 'hash') : 'it has none'})`,
+      ),
   }
 }
 
@@ -176,7 +197,7 @@ async function compareMembers(
     skipped: [
       ...(fewest > asked.length ? [`${numbered(fewest - asked.length, 'other member')} (not asked)`] : []),
       ...(trees.length > 1 && lists.some((list) => list.length === 0)
-        ? ['lists of members (allow the four-letter word conf)']
+        ? ['lists of members (add the four-letter word conf to 4lw.commands.whitelist)']
         : []),
     ],
   }
@@ -246,12 +267,19 @@ async function orphansOf(
   owned: ReadonlyMap<string, bigint>,
 ): Promise<ComparisonResult> {
   if (owned.size === 0) return {}
+  let answer = ''
   const sessions = async () => {
-    const [list, rest] = (await ask(leader.port, 'dump', leader.host)).split('ephemeral nodes dump:')
+    answer = await ask(leader.port, 'dump', leader.host)
+    const [list, rest] = answer.split('ephemeral nodes dump:')
     return rest === undefined ? undefined : new Set(list!.match(/0x[\da-f]+/g))
   }
   const alive = await sessions()
-  if (alive === undefined) return { skipped: ['sessions of ephemerals (allow the four-letter word dump)'] }
+  if (alive === undefined) {
+    const why = isRefused(answer)
+      ? describeRefusal([leader.name], 'dump')
+      : `${leader.name} lists none to dump`
+    return { skipped: [`sessions of ephemerals (${why})`] }
+  }
   const suspects = [...owned].filter(([, session]) => !alive.has(formatHex(session))).slice(0, maxFindings)
   if (suspects.length === 0) return {}
   await sleep(1000)

@@ -66,12 +66,16 @@ export class RunningTree {
     this.client.destroy()
   }
 
-  private ask(request: Request): Promise<Reply> {
+  private async ask(request: Request): Promise<Reply> {
     const silent = () => new Error(`${this.name} has stopped answering`)
-    return inTime(
+    const reply = await inTime(
       this.client.request(request).catch(() => Promise.reject(silent())),
       timeout,
       silent,
+    )
+    if (reply.err !== ErrorCode.SessionClosedRequireSaslAuth) return reply
+    throw new Error(
+      `${this.name} refuses clients that haven't authenticated (sessionRequireClientSASLAuth or enforce.auth.enabled); compare the servers' folders instead`,
     )
   }
 }

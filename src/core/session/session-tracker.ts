@@ -29,6 +29,8 @@ interface Session {
   readonly id: SessionId
   /** The timeout at its creation, for snapshots; undefined until the creation is committed. */
   createdTimeout: number | undefined
+  /** The timeout by which `due` was set. A client can ask for another one when it reconnects. */
+  timeout: number
   /** The end of the tick in which it expires. */
   due: number
   /** Its state in {@link sessionLifeMachine}. */
@@ -150,6 +152,7 @@ export class SessionTracker implements LifeContext {
     const session = this.sessions.get(id)
     if (session === undefined) return this.local?.touch(id, timeout, now) ?? false // SESSION-91
     this.touched?.set(id, timeout)
+    session.timeout = timeout
     const due = this.endOfTick(now + timeout) // SESSION-26
     // Most requests arrive in the same tick as the previous one.
     if (due !== session.due) {
@@ -197,6 +200,11 @@ export class SessionTracker implements LifeContext {
     }
     for (const session of unreported) this.schedule(session)
     return this.expired
+  }
+
+  /** The current timeout of a session of this tracker, in milliseconds. */
+  timeoutOf(id: SessionId): number | undefined {
+    return this.sessions.get(id)?.timeout
   }
 
   /** SESSION-43: all sessions with the timeout of their creation, for a snapshot. */
@@ -255,6 +263,7 @@ export class SessionTracker implements LifeContext {
     const session: Session = {
       id,
       createdTimeout: undefined,
+      timeout,
       due: this.endOfTick(now + timeout),
       state: life.initial,
       owner: undefined,

@@ -76,13 +76,13 @@ export class ClientSessions implements ConnectionHost<Client> {
   expireOverdue(now: number): void {
     const { replication, sessions } = this.parts
     for (const id of sessions.local?.overdue(now) ?? []) {
-      this.countExpired(id)
+      this.reportExpired(id, sessions.local!.timeoutOf(id))
       this.endLocal(id)
     }
     // SERVICE-85: only the leader hears of all clients. Any other server would expire sessions that are active elsewhere.
     if (!replication.leads) return
     for (const id of sessions.overdue(now)) {
-      this.countExpired(id)
+      this.reportExpired(id, sessions.timeoutOf(id))
       this.context.trace?.giveUp(id)
       replication.proposeOwn({ cause: 'expire' }, { op: 'closeSession' }, id)
     }
@@ -252,14 +252,15 @@ export class ClientSessions implements ConnectionHost<Client> {
     return session.outstanding > 0
   }
 
-  private countExpired(id: SessionId): void {
+  /** Operators search for the id that an application reports, so no limit on repeats applies. */
+  private reportExpired(id: SessionId, timeout: number | undefined): void {
     const connection = this.connectionOf(id)
-    this.context.info(
-      'expired',
-      connection === undefined ? { session: formatHex(id) } : connection.logFields,
+    // Without a connection here, the client may be paused, gone, or connected to a server whose reports don't arrive.
+    this.parts.logger.info(
+      { ...(connection?.logFields ?? { session: formatHex(id) }), timeout },
       connection === undefined
-        ? 'session expired: its client has not reconnected in time'
-        : `session expired: nothing from its client for ${connection.session.timeout} ms; connection closed`,
+        ? `session expired: no activity is known within its timeout of ${timeout} ms`
+        : `session expired: nothing from its client for ${timeout} ms; connection closed`,
     )
     this.context.metrics.expired.value++
   }

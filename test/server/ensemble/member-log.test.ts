@@ -132,6 +132,19 @@ test('lines that repeat themselves are held back for a minute, and counted', (t)
   t.deepEqual(lines.all.slice(2), ['warn: 2 more of these in 60 s'])
 })
 
+test('the limit on repeats holds back no change of a server’s state', (t) => {
+  const lines = new Lines()
+  const limited = new LimitedLogger(lines, new ManualClock())
+  for (let times = 0; times < 2; times++) {
+    for (const server of ['2', '3', '2']) limited.warn({ server }, `${server} is down`)
+    limited.info({ server: '2' }, '2 is up')
+  }
+  t.deepEqual(
+    lines.all.map((line) => line.slice(6)),
+    ['2 is down', '3 is down', '2 is up', '1 more of these in 60 s', '2 is down', '2 is up'],
+  )
+})
+
 test('a paused process logs that it was paused', (t) => {
   const lines = new Lines()
   const clock = new SystemClock()

@@ -102,7 +102,14 @@ const unknown =
 
 function reasonIn({ statusCode }: IncomingMessage, text: string): string {
   const reason = errorIn(text) ?? (text.trim().slice(0, 300) || 'no reason given; its log has it')
-  return `(status ${statusCode}): ${reason}`
+  const key = keysByStatus[statusCode!]
+  return `(status ${statusCode}): ${reason}${key === undefined || reason.includes('admin.') ? '' : `; ${key}`}`
+}
+
+/** Apache's server answers these without a reason. */
+const keysByStatus: Readonly<Record<number, string>> = {
+  429: 'admin.rateLimiterIntervalInMS limits how often it accepts the command',
+  503: 'it may have no quorum, or admin.snapshot.enabled or admin.restore.enabled is false',
 }
 
 /** The field `error` of Apache's JSON: its server refuses some requests with status 200. */

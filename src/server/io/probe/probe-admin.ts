@@ -10,16 +10,22 @@ export async function probeAdmin(
   tls: ConnectionOptions,
   timeout: number,
 ): Promise<Finding> {
-  let text: string
+  let answer: Answer
   try {
-    text = await textAt(`${commands}/srvr`, tls, timeout)
+    answer = await fetchAnswer(`${commands}/srvr`, tls, timeout)
   } catch (error) {
     return { kind: 'silent', reason: `no admin server answers at ${commands}: ${reasonOf(error)}` }
   }
+  const { status, text } = answer
   const mode = /"server_state"\s*:\s*"([^"]+)"/.exec(text)?.[1]
   const voters = /"voters"\s*:\s*"([^"]+)"/.exec(text)?.[1]
   if (mode !== undefined) return { kind: 'mode', mode, answer: text, voters }
   if (text.includes(notServing)) return parseNotServing(text)
+  if (status === 401 || status === 403)
+    return {
+      kind: 'silent',
+      reason: `${commands} refuses the request (status ${status}): ${JSON.stringify(text.trim().slice(0, 200))}`,
+    }
   const found = JSON.stringify(text.slice(0, 60))
   return { kind: 'silent', reason: `${commands} is no admin server of ZooKeeper: it answers ${found}` }
 }
@@ -31,7 +37,7 @@ export async function dataDirBehind(
   timeout: number,
 ): Promise<string | undefined> {
   try {
-    const { data_dir: folder } = JSON.parse(await textAt(`${commands}/conf`, tls, timeout)) as {
+    const { data_dir: folder } = JSON.parse((await fetchAnswer(`${commands}/conf`, tls, timeout)).text) as {
       readonly data_dir?: unknown
     }
     return typeof folder === 'string' ? folder : undefined
@@ -40,13 +46,20 @@ export async function dataDirBehind(
   }
 }
 
-function textAt(url: string, tls: ConnectionOptions, timeout: number): Promise<string> {
+interface Answer {
+  readonly status: number | undefined
+  readonly text: string
+}
+
+function fetchAnswer(url: string, tls: ConnectionOptions, timeout: number): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(timeout)
     const request = createRequest(new URL(url), { ...tls, rejectUnauthorized: false, signal })
     request.on('error', (error) =>
       reject(signal.aborted ? new Error(`no answer within ${timeout / 1000} s`) : error),
     )
-    sendRequest(request).then(readText).then(resolve, reject)
+    sendRequest(request)
+      .then(async (answer) => ({ status: answer.statusCode, text: await readText(answer) }))
+      .then(resolve, reject)
   })
 }

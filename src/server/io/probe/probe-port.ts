@@ -41,7 +41,7 @@ function findingOf({ answer, speaksTls, failure }: Conversation, where: string):
   if (mode !== undefined) return { kind: 'mode', mode, answer, voters: /^Voters: (.+)$/m.exec(answer)?.[1] }
   if (answer.includes(notServing)) return parseNotServing(answer)
   if (answer.includes('not in the whitelist'))
-    return { kind: 'alive', reason: `${where} doesn't answer srvr; expected it in 4lw.commands.whitelist` }
+    return { kind: 'alive', reason: `${where} refuses srvr; expected it in 4lw.commands.whitelist` }
   if (answer !== '') {
     const [line = ''] = answer.split(/\r?\n/)
     const found = JSON.stringify(line.slice(0, 60))
@@ -52,7 +52,9 @@ function findingOf({ answer, speaksTls, failure }: Conversation, where: string):
       kind: 'alive',
       reason: `${where} speaks TLS, and serves only clients with a certificate that it accepts; expected one by --cert and --key`,
     }
-  const why = failure ?? 'it closes the connection without an answer, as at a limit of connections'
+  const why =
+    failure ??
+    'it closes the connection without an answer, as at a limit of connections (maxClientCnxns, maxCnxns)'
   return { kind: 'silent', reason: `no server answers on ${where}: ${why}` }
 }
 
