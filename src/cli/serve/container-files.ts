@@ -1,6 +1,6 @@
 /** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
 import { makeFolder } from '../../base/io/make-folder.js'
 import { ConfigError } from '../../server/config/config-error.js'
@@ -13,10 +13,20 @@ import {
 } from '../../server/config/environment/java-options.js'
 import { decodeText, EncodingError } from '../../base/text/decode-text.js'
 
-/** `zoo.cfg` in the folder `ZOO_CONF_DIR`, or `ZOOCFGDIR` as Apache's scripts name it, if there is one. */
-export function mountedFile({ ZOO_CONF_DIR, ZOOCFGDIR }: Environment): string | undefined {
-  const files = [ZOO_CONF_DIR, ZOOCFGDIR].flatMap((folder) => (folder ? [join(folder, 'zoo.cfg')] : []))
-  return files.find((file) => existsSync(file))
+/**
+ * `zoo.cfg` in the folder `ZOO_CONF_DIR`, or `ZOOCFGDIR` as Apache's scripts name it, if there is one. `ZOOCFG` names another file,
+ * which then must exist.
+ */
+export function mountedFile(environment: Environment): string | undefined {
+  const { ZOO_CONF_DIR, ZOOCFGDIR, ZOOCFG } = environment
+  const folders = [ZOO_CONF_DIR, ZOOCFGDIR].flatMap((folder) => folder || [])
+  if (ZOOCFG && (isAbsolute(ZOOCFG) || folders.length === 0)) return ZOOCFG
+  if (folders.length === 0) return undefined
+  // Debian's script names a path in Debian's folder, even in a copy.
+  const assigned = withScripts(environment, undefined).environment['ZOOCFG'] ?? ''
+  const name = (isAbsolute(assigned) ? basename(assigned) : assigned) || 'zoo.cfg'
+  const files = folders.map((folder) => join(folder, name))
+  return files.find((file) => existsSync(file)) ?? (name === 'zoo.cfg' ? undefined : files[0])
 }
 
 export function readText(file: string, advice = 'name a zoo.cfg, or omit it for the defaults'): string {

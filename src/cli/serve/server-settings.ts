@@ -8,11 +8,18 @@ import {
 } from '../../server/config/environment/environment.js'
 import {
   type Environment,
+  isOfKafka,
   linesOfJavaOptions,
   propertiesOfJavaOptions,
+  variablesOf,
 } from '../../server/config/environment/java-options.js'
+import {
+  rejectUnusedKafkaOptions,
+  rejectUnusedVariables,
+} from '../../server/config/environment/unused-restrictions.js'
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
 import { readText, withScripts } from './container-files.js'
+import { withFileValues, withOptionFiles } from './variable-files.js'
 
 interface ServerSettings extends ReadConfig {
   /** The same settings as a `zoo.cfg`, if they come from variables. */
@@ -21,26 +28,23 @@ interface ServerSettings extends ReadConfig {
 
 /** @param file `zoo.cfg`, if there is one. Throws {@link ConfigError}. */
 export function serverSettings(file: string | undefined, given: Environment): ServerSettings {
-  const { environment, places, warnings } = withScripts(withFileValues(given), file)
-  const options = linesOfJavaOptions(environment, places)
+  const { environment: sourced, places, warnings } = withScripts(withFileValues(given), file)
+  const environment = withOptionFiles(sourced, variablesOf(sourced, places, file))
+  const options = linesOfJavaOptions(environment, places, file)
+  const isOfImage = file === undefined && isConfigured(environment)
   const read: ServerSettings =
     file !== undefined
       ? readConfig(readText(file), file, membersOf(file), options)
-      : isConfigured(environment)
+      : isOfImage
         ? readEnvironment(environment, readText, options)
         : readDefaults(options)
-  read.config.javaProperties = propertiesOfJavaOptions(environment, places)
-  const unused = file === undefined ? [] : notesOnUnusedServers(given, read, file)
+  read.config.javaProperties = propertiesOfJavaOptions(environment, places, file)
+  if (!isOfImage) rejectUnusedVariables(environment, read, file ?? 'the defaults')
+  const unused = [
+    ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read)),
+    ...(file === undefined ? [] : notesOnUnusedServers(given, read, file)),
+  ]
   return { ...read, warnings: [...warnings, ...read.warnings, ...unused] }
-}
-
-/** Bitnami's image takes these values from files too. Both can restrict access. */
-function withFileValues(given: Environment): Environment {
-  const values = ['ALLOW_ANONYMOUS_LOGIN', 'JVMFLAGS'].flatMap((name) => {
-    const file = given[`${name}_FILE`]
-    return file ? [[name, readText(file, `the variable ${name}_FILE names it`).trim()] as const] : []
-  })
-  return { ...given, ...Object.fromEntries(values) }
 }
 
 /** Reads the file that `dynamicConfigFile` names. */

@@ -10,8 +10,14 @@ export type Environment = Readonly<Record<string, string | undefined>>
 
 interface Variable {
   readonly key: string
-  /** Bitnami's switches are `yes` and `no`. */
-  readonly isSwitch?: true
+  /** The key's values for a switch of Bitnami, which is `yes` or `no`. */
+  readonly switched?: { readonly on: string; readonly off: string }
+}
+
+const asBoolean = { on: 'true', off: 'false' }
+const asProvider = {
+  on: 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
+  off: 'org.apache.zookeeper.metrics.impl.DefaultMetricsProvider',
 }
 
 const ofOfficial: Readonly<Record<string, Variable>> = {
@@ -37,10 +43,13 @@ const ofBitnami: Readonly<Record<string, Variable>> = {
   ZOO_AUTOPURGE_RETAIN_COUNT: { key: 'autopurge.snapRetainCount' },
   ZOO_PRE_ALLOC_SIZE: { key: 'preAllocSize' },
   ZOO_SNAPCOUNT: { key: 'snapCount' },
-  ZOO_LISTEN_ALLIPS_ENABLED: { key: 'quorumListenOnAllIPs', isSwitch: true },
-  ZOO_RECONFIG_ENABLED: { key: 'reconfigEnabled', isSwitch: true },
-  ZOO_ENABLE_ADMIN_SERVER: { key: 'admin.enableServer', isSwitch: true },
+  ZOO_LISTEN_ALLIPS_ENABLED: { key: 'quorumListenOnAllIPs', switched: asBoolean },
+  ZOO_RECONFIG_ENABLED: { key: 'reconfigEnabled', switched: asBoolean },
+  ZOO_ENABLE_ADMIN_SERVER: { key: 'admin.enableServer', switched: asBoolean },
   ZOO_ADMIN_SERVER_PORT_NUMBER: { key: 'admin.serverPort' },
+  ZOO_ENABLE_PROMETHEUS_METRICS: { key: 'metricsProvider.className', switched: asProvider },
+  ZOO_PROMETHEUS_METRICS_PORT_NUMBER: { key: 'metricsProvider.httpPort' },
+  ZOO_FIPS_MODE: { key: 'fips-mode', switched: asBoolean },
 }
 
 /** The variables that set one key. */
@@ -87,11 +96,12 @@ function isOfBitnami(environment: Environment): boolean {
   return Object.keys(environment).some(isOwn) || (ZOO_SERVERS !== '' && !/server\./i.test(ZOO_SERVERS))
 }
 
-/** The times that an image uses where no variable sets them. Confluent's leaves `tickTime` to the server. */
-export function defaultTimes(environment: Environment): readonly string[] {
+/** The lines that an image writes where no variable sets them. Confluent's leaves `tickTime` to the server. */
+export function imageDefaults(environment: Environment): readonly string[] {
   if (isOfConfluent(environment)) return ['initLimit=10', 'syncLimit=5']
-  const limits = isOfBitnami(environment) ? ['initLimit=10', 'syncLimit=5'] : ['initLimit=5', 'syncLimit=2']
-  return ['tickTime=2000', ...limits]
+  if (!isOfBitnami(environment)) return ['tickTime=2000', 'initLimit=5', 'syncLimit=2']
+  const times = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'maxSessionTimeout=40000']
+  return [...times, '4lw.commands.whitelist=srvr, mntr']
 }
 
 /** This server's number, and the variable that has it. */

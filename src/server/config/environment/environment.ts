@@ -4,7 +4,7 @@ import { ConfigError } from '../config-error.js'
 import type { PlacedLine } from '../counting-lines.js'
 import { type ReadConfig, readConfig } from '../read-config.js'
 import {
-  defaultTimes,
+  imageDefaults,
   isOfConfluent,
   isOn,
   keyOfConfluent,
@@ -40,17 +40,18 @@ export function isConfigured(environment: Environment): boolean {
 }
 
 /** Whether Bitnami's ALLOW_ANONYMOUS_LOGIN is off. That image then starts only if clients must authenticate. */
-function forbidsAnonymous({ ALLOW_ANONYMOUS_LOGIN: allowed }: Environment): boolean {
+export function forbidsAnonymous({ ALLOW_ANONYMOUS_LOGIN: allowed }: Environment): boolean {
   return allowed !== undefined && allowed.trim() !== '' && !isOn(allowed)
 }
 
-/** The lines of `zoo.cfg` that the images write for their variables. A later line overrides an earlier one. */
-function linesOfVariables(environment: Environment): readonly EnvironmentLine[] {
+/** The lines of `zoo.cfg` that the images write for their variables, without the members. A later line overrides an earlier one. */
+export function linesOfVariables(environment: Environment): readonly EnvironmentLine[] {
   const names = namesOf(environment)
-  const defaults = defaultTimes(environment).map((text) => ({ text, from: 'the image’s defaults' }))
-  const single = Object.entries(keys).flatMap(([from, { key, isSwitch }]) => {
+  const defaults = imageDefaults(environment).map((text) => ({ text, from: 'the image’s defaults' }))
+  const single = Object.entries(keys).flatMap(([from, { key, switched }]) => {
+    if (!names.includes(from)) return []
     const value = environment[from]!
-    return names.includes(from) ? [{ text: `${key}=${isSwitch ? isOn(value) : value}`, from }] : []
+    return [{ text: `${key}=${switched === undefined ? value : switched[isOn(value) ? 'on' : 'off']}`, from }]
   })
   const ofConfluent = namesOfConfluent(environment).flatMap((from) => {
     const [key, value] = [keyOfConfluent(from), environment[from]?.trim() ?? '']
@@ -71,7 +72,7 @@ function linesOfVariables(environment: Environment): readonly EnvironmentLine[] 
   const lines = [...defaults, ...single, ...ofConfluent, ...quorums, ...named, ...extra]
   const isOverridden = ({ text, from }: EnvironmentLine, at: number) =>
     lines.slice(at + 1).some((other) => other.from !== from && keyOf(other) === keyOf({ text }))
-  return [...lines.filter((line, at) => !isOverridden(line, at)), ...linesOfMembers(environment, lines)]
+  return lines.filter((line, at) => !isOverridden(line, at))
 }
 
 const keyOf = ({ text }: Pick<EnvironmentLine, 'text'>) => /^[^=:]*/.exec(text)![0]
@@ -110,7 +111,8 @@ export function readEnvironment(
   readOther: (file: string) => string,
   options: readonly PlacedLine[] = linesOfJavaOptions(environment),
 ): ReadEnvironment {
-  const lines = linesOfVariables(environment)
+  const settings = linesOfVariables(environment)
+  const lines = [...settings, ...linesOfMembers(environment, settings)]
   // The parser reports line numbers of the generated text. This replaces each by the line's variable.
   const named = (message: string) =>
     message.replace(/\bthe environment:(\d+)/g, (_, line: string) => lines[Number(line) - 1]!.from)

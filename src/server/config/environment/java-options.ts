@@ -1,6 +1,6 @@
 /**
  * Settings from the options that Apache's scripts pass to Java: `SERVER_JVMFLAGS` and `JVMFLAGS`, which `zookeeper-env.sh` and
- * `java.env` may change. Debian's service and Confluent's image have variables of their own.
+ * `java.env` may change. Debian's service and Kafka's script, which Confluent's image uses too, have variables of their own.
  */
 import { ConfigError } from '../config-error.js'
 import { type Environment, isOfConfluent } from './container-variables.js'
@@ -24,21 +24,52 @@ export interface SourcedEnvironment {
   readonly places: ReadonlyMap<string, string>
 }
 
-/** These variables apply only in Confluent's image. Elsewhere they configure a Kafka broker. */
-const ofKafka = [
-  ...['KAFKA_HEAP_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_LOG4J_OPTS'],
+/** The variables of Kafka's start script, in its order. It passes them to a broker as well. */
+const kafkaVariables = ({ KAFKA_DEBUG }: Environment): readonly string[] => [
+  ...[
+    'KAFKA_HEAP_OPTS',
+    'KAFKA_JVM_PERFORMANCE_OPTS',
+    'KAFKA_GC_LOG_OPTS',
+    'KAFKA_JMX_OPTS',
+    'KAFKA_LOG4J_OPTS',
+  ],
+  ...(KAFKA_DEBUG ? ['JAVA_DEBUG_OPTS'] : []),
   ...['KAFKA_OPTS', 'EXTRA_ARGS'],
 ]
+
+/** Whether Kafka's variables are meant for this server. @param file its settings, which Kafka calls `zookeeper.properties` */
+export const isOfKafka = (environment: Environment, file?: string): boolean =>
+  isOfConfluent(environment) || /\.properties$/i.test(file ?? '')
+
 /** System properties that matter to the server, though not all begin with `zookeeper.`. */
 const option =
   /^["']?-D(zookeeper\.[^=]+|jute\.maxbuffer|java\.security\.auth\.login\.config|readonlymode\.enabled|fsync\.warningthresholdms|znode\.container\.[^=]+)(?:=([^]*))?$/
 
-/** The lines of `zoo.cfg` that Java's options stand for. @param places where the variables were assigned */
+/**
+ * The lines of `zoo.cfg` that Java's options stand for.
+ * @param places where the variables were assigned @param file the server's settings, if they are in a file
+ */
 export function linesOfJavaOptions(
   environment: Environment,
   places: ReadonlyMap<string, string> = new Map(),
+  file?: string,
 ): readonly PlacedLine[] {
-  const lines = variablesOf(environment, places).flatMap((name) => {
+  const lines = readOptions(environment, variablesOf(environment, places, file), places)
+  // zkServer.sh passes this option for the variable.
+  if (!environment['ZOO_DATADIR_AUTOCREATE_DISABLE']) return lines
+  const place = 'ZOO_DATADIR_AUTOCREATE_DISABLE'
+  return [{ key: 'datadir.autocreate', value: 'false', place, line: 0 }, ...lines]
+}
+
+export const linesOfKafkaOptions = (environment: Environment): readonly PlacedLine[] =>
+  readOptions(environment, kafkaVariables(environment), new Map())
+
+function readOptions(
+  environment: Environment,
+  names: readonly string[],
+  places: ReadonlyMap<string, string>,
+): readonly PlacedLine[] {
+  return names.flatMap((name) => {
     const place = places.has(name) ? `${name} (${places.get(name)})` : name
     const words = (environment[name] ?? '').split(/\s+/)
     return words.flatMap((word) => {
@@ -51,20 +82,20 @@ export function linesOfJavaOptions(
       return value.includes(unknownText) ? [] : [{ key, value, place, line: 0 }]
     })
   })
-  // zkServer.sh passes this option for the variable.
-  if (!environment['ZOO_DATADIR_AUTOCREATE_DISABLE']) return lines
-  const place = 'ZOO_DATADIR_AUTOCREATE_DISABLE'
-  return [{ key: 'datadir.autocreate', value: 'false', place, line: 0 }, ...lines]
 }
 
 /** The variables in the order in which Java gets them. The last one of equal options counts. */
-function variablesOf(environment: Environment, places: ReadonlyMap<string, string>): readonly string[] {
+export function variablesOf(
+  environment: Environment,
+  places: ReadonlyMap<string, string>,
+  file?: string,
+): readonly string[] {
   return [
     ...['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS'],
     // JAVA_OPTS is meant for other programs, unless Debian's scripts assign it.
     ...(places.has('JAVA_OPTS') ? ['JAVA_OPTS'] : []),
     ...['SERVER_JVMFLAGS', 'JVMFLAGS'],
-    ...(isOfConfluent(environment) ? ofKafka : []),
+    ...(isOfKafka(environment, file) ? kafkaVariables(environment) : []),
     '_JAVA_OPTIONS',
   ]
 }
@@ -73,8 +104,11 @@ function variablesOf(environment: Environment, places: ReadonlyMap<string, strin
 export function propertiesOfJavaOptions(
   environment: Environment,
   places: ReadonlyMap<string, string>,
+  file?: string,
 ): Readonly<Record<string, string>> {
-  const words = variablesOf(environment, places).flatMap((name) => (environment[name] ?? '').split(/\s+/))
+  const words = variablesOf(environment, places, file).flatMap((name) =>
+    (environment[name] ?? '').split(/\s+/),
+  )
   const pairs = words.flatMap((word) => {
     const [, key, value = ''] = /^["']?-D([^=]+)(?:=([^]*))?$/.exec(unquoted(word)) ?? []
     return key === undefined || value.includes(unknownText) ? [] : [[key, value] as const]
