@@ -10,7 +10,7 @@ import { formatHex } from '../core/tree/zxid.js'
 import { compile } from '../core/machine/compile.js'
 import { afterArrivals, type Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
-import { reasonOf, StorageError } from './storage/errors.js'
+import { adviceFor, reasonOf, StorageError } from './storage/errors.js'
 import { installRestored } from './storage/snapshot/install-snapshot.js'
 import { reportUnknownAcls } from './storage/recovery.js'
 import type { Tracer } from './trace/trace-event.js'
@@ -295,7 +295,7 @@ export class Server implements RunningServer, LifeContext {
     try {
       installRestored(outside.disk, directory.folders, draft)
     } catch (error) {
-      this.fail(new StorageError(draft, reasonOf(error), 'Repair the disk, then restart the server'))
+      this.fail(new StorageError(draft, reasonOf(error), adviceFor(error)))
       throw error
     }
     old.closeAll()

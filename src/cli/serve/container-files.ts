@@ -1,8 +1,7 @@
 /** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
-import { makeFolder } from '../../base/io/make-folder.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import { ownNumber } from '../../server/config/environment/container-variables.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
@@ -11,7 +10,12 @@ import {
   type SourcedEnvironment,
   sourceScripts,
 } from '../../server/config/environment/java-options.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { withOwner } from '../../server/io/disk/file-owners.js'
+import { reasonOf } from '../../server/storage/errors.js'
 import { decodeText, EncodingError } from '../../base/text/decode-text.js'
+
+const disk = new FileDisk()
 
 /**
  * `zoo.cfg` in the folder `ZOO_CONF_DIR`, or `ZOOCFGDIR` as Apache's scripts name it, if there is one. `ZOOCFG` names another file,
@@ -34,7 +38,7 @@ export function readText(file: string, advice = 'name a zoo.cfg, or omit it for 
     return decodeText(readFileSync(file), file)
   } catch (error) {
     if (error instanceof EncodingError) throw new ConfigError(error.message)
-    throw new ConfigError(`${file} can't be read (${(error as Error).message}); ${advice}`)
+    throw new ConfigError(`${file} can't be read (${reasonOf(withOwner(error))}); ${advice}`)
   }
 }
 
@@ -98,8 +102,7 @@ export function writeZooCfg(
   if (!folder) return undefined
   const file = join(folder, 'zoo.cfg')
   try {
-    makeFolder(folder)
-    writeFileSync(file, text)
+    writeOwned(file, text)
     return file
   } catch (error) {
     warnings.push(
@@ -136,7 +139,7 @@ export function writeMyid(
   if (existsSync(file)) {
     const own = ownNumber(environment)
     if (own === undefined) return
-    const kept = readFileSync(file, 'utf8').trim()
+    const kept = disk.read(file).toString().trim()
     if (own.number !== kept)
       logger.warn({ file }, `${own.from} is ${own.number}, but ${file} holds ${kept}, which is used`)
     return
@@ -144,11 +147,21 @@ export function writeMyid(
   const given = findGivenSid(environment, ensemble, fallback)
   if (given === undefined) return
   try {
-    makeFolder(dataDir)
-    writeFileSync(file, `${given}\n`)
+    writeOwned(file, `${given}\n`)
   } catch (error) {
     throw new ConfigError(
       `${file} can't be written (${(error as Error).message}); choose another dataDir, or let this user write there`,
     )
+  }
+}
+
+/** Creates a file and its folder, for the owner of the folder above. */
+function writeOwned(path: string, text: string): void {
+  disk.makeFolder(dirname(path))
+  const file = disk.create(path)
+  try {
+    file.append(Buffer.from(text))
+  } finally {
+    file.close()
   }
 }

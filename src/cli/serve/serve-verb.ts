@@ -16,7 +16,7 @@ import { auditStop, startAudited } from '../../server/io/server-audit.js'
 import { startServer } from '../../server/io/server.js'
 import { openTrace } from '../../server/io/trace-file.js'
 import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young-generation.js'
-import { StorageError } from '../../server/storage/errors.js'
+import { isForbidden, permissionAdvice, StorageError } from '../../server/storage/errors.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Arguments } from '../arguments/syntax.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
@@ -186,7 +186,10 @@ function explain(error: unknown, places: ReadonlyMap<string, string>): string | 
   if (!(error instanceof Error) || !('code' in error)) return undefined
   if (error.code === 'EADDRINUSE')
     return `${error.message}; the port is in use: stop the other server, or choose another --client-port`
-  if (error.code === 'EACCES') return `${error.message}; permission denied: choose another port or folder`
+  if (isForbidden(error))
+    return error.path === undefined
+      ? `${error.message}; choose another port`
+      : `${error.message}. ${permissionAdvice}`
   if (error.code === 'EADDRNOTAVAIL' || error.code === 'ENOTFOUND' || error.code === 'EAI_AGAIN') {
     const place = places.get('clientPortAddress')
     const where = place === undefined ? '' : `${place}: `

@@ -4,7 +4,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { InputError } from '../../check/model/input-error.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
-import { reasonOf } from '../../server/storage/errors.js'
+import { isForbidden, reasonOf } from '../../server/storage/errors.js'
 import { zxidOf } from '../../server/storage/names.js'
 import { feed, fileChunks } from '../../server/storage/snapshot/read-snapshot.js'
 import { uncompressedByContent } from '../../server/storage/snapshot/snapshot-compression.js'
@@ -49,6 +49,7 @@ export async function scanSnapshot(
     const trailer = step.value
     return { zxid: zxidOf('snapshot', basename(path)) ?? trailer.zxid, sessions: intake.sessions, trailer }
   } catch (error) {
+    if (isForbidden(error)) throw error
     throw new InputError(`${path}: not a valid snapshot: ${reasonOf(error)}`)
   }
 }

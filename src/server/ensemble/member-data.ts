@@ -8,7 +8,7 @@ import type { Truncated } from '../../core/broadcast/truncated.js'
 import type { DatabaseAfter } from '../../core/broadcast/leaving.js'
 import { unknownZxid } from '../../core/election/vote.js'
 import { AssertionError } from '../../core/assert.js'
-import { reasonOf, StorageError } from '../storage/errors.js'
+import { adviceFor, reasonOf, StorageError } from '../storage/errors.js'
 import { EpochFiles } from '../storage/epoch-files.js'
 import { installRestored, installSnapshot } from '../storage/snapshot/install-snapshot.js'
 import { keepAll, keepLater, reportDropped } from '../storage/log/keep-dropped.js'
@@ -307,11 +307,7 @@ export class MemberData {
       return await work
     } catch (error) {
       if (error instanceof StorageError || error instanceof AssertionError) throw error
-      throw new StorageError(
-        folder,
-        `${problem} (${reasonOf(error)})`,
-        'Free or repair the disk, then restart the server',
-      )
+      throw new StorageError(folder, `${problem} (${reasonOf(error)})`, adviceFor(error))
     }
   }
 

@@ -10,7 +10,7 @@ import type { ConfigError } from '../config/config-error.js'
 import { configText, type EnsembleConfig, hasSameServers, versionOf } from '../config/ensemble-config.js'
 import { isEverywhere, type Member } from '../config/members.js'
 import { type Disk, inFolder } from '../storage/disk.js'
-import { reasonOf, StorageError } from '../storage/errors.js'
+import { adviceFor, reasonOf, StorageError } from '../storage/errors.js'
 import { replaceFileSync } from '../storage/replace-file.js'
 import { hasAddressOf, isWildcard } from './compare-lists.js'
 import { formatListFile, formatOwner, type ListFile, parseListFile } from './list-file.js'
@@ -253,7 +253,7 @@ export class StoredLists {
       throw new StorageError(
         this.pathOf(name),
         `can't store the ensemble's members (${reasonOf(error)})`,
-        `Make room in ${this.options.dataDir}, or let this server write there`,
+        adviceFor(error, `Make room in ${this.options.dataDir}, or let this server write there`),
       )
     }
   }

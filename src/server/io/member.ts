@@ -12,9 +12,11 @@ import { MemberTrace } from '../ensemble/member-trace.js'
 import { NameCache } from '../ensemble/name-cache.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { reportOpenAccess } from '../report-open-access.js'
+import { isForbidden, permissionAdvice, reasonOf } from '../storage/errors.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { clientSasl } from './client-sasl.js'
 import { findOwnLine, listsOnDisk } from './disk/configuration-files.js'
+import { withOwner } from './disk/file-owners.js'
 import { startMeasured } from './prometheus/start-measured.js'
 import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
@@ -113,7 +115,8 @@ export function readSid(
   try {
     ;[text = ''] = decodeLeniently(readFileSync(file)).split('\n')
   } catch (error) {
-    throw new ConfigError(`${file} can't be read (${(error as Error).message}); ${advice}`)
+    const next = isForbidden(error) ? `. ${permissionAdvice}` : `; ${advice}`
+    throw new ConfigError(`${file} can't be read (${reasonOf(withOwner(error))})${next}`)
   }
   const sid = /^\d{1,19}$/.test(text.trim()) ? BigInt(text.trim()) : undefined
   if (sid !== undefined && sid > greatestOwnSid)

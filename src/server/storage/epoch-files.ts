@@ -6,7 +6,7 @@ import { assert } from '../../core/assert.js'
 import { epochOf, formatHex, lastEpoch } from '../../core/tree/zxid.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { type Disk, inFolder } from './disk.js'
-import { reasonOf, StorageError } from './errors.js'
+import { adviceFor, reasonOf, StorageError } from './errors.js'
 import type { FsyncWatch } from './fsync-watch.js'
 import { prepareFile, removeDraft, replaceFile } from './replace-file.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
@@ -100,7 +100,7 @@ export class EpochFiles {
       throw new StorageError(
         inFolder(this.folder, names[which]),
         `can't write the epoch (${reasonOf(error)})`,
-        'Free or repair the disk, then restart the server',
+        adviceFor(error),
       )
     } finally {
       this.fsyncs?.finish()

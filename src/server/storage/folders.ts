@@ -1,6 +1,6 @@
 /** The folders for snapshots and logs, which may be the same. */
 import { type Disk, inFolder } from './disk.js'
-import { reasonOf, StorageError } from './errors.js'
+import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { parentOf, refuseVersionFolder } from './named-folder.js'
 import { type FileKind, sorted, versionFolder } from './names.js'
 
@@ -48,7 +48,7 @@ function checkThere(disk: Disk, folder: string): void {
     throw new StorageError(
       folder,
       `can't read the folder, and datadir.autocreate=false (${reasonOf(error)})`,
-      'Mount its disk, or create the folder for a new server',
+      adviceFor(error, 'Mount its disk, or create the folder for a new server'),
     )
   }
 }

@@ -6,6 +6,7 @@
  */
 import type { Logger } from '../../base/platform/logger.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
+import { reasonOf } from './errors.js'
 import type { Folders } from './folders.js'
 import { Job } from './job.js'
 import type { LogWriter } from './log/log-writer.js'
@@ -133,8 +134,9 @@ export class Housekeeping {
   private async removeOld(): Promise<void> {
     const { snapRetainCount: keep, logger } = this.options
     try {
-      const { removed, unreadable } = await purge({ ...this.options, keep }, this.purging)
+      const { removed, unreadable, failures } = await purge({ ...this.options, keep }, this.purging)
       if (removed.length > 0) logger.info({ files: removed }, 'old files removed')
+      for (const error of failures) logger.warn({}, `can't remove an old file (${reasonOf(error)})`)
       if (unreadable.length > 0)
         logger.warn({ files: unreadable }, 'unreadable snapshots: the purge keeps other ones instead')
     } catch (error) {

@@ -1,6 +1,6 @@
 /** Finds a server's files below a folder that an operator names: `dataDir`, its `version-2`, or a folder that keeps earlier files. */
 import { type Disk, inFolder } from './disk.js'
-import { StorageError } from './errors.js'
+import { isForbidden, StorageError } from './errors.js'
 import { type FileKind, sorted, versionFolder } from './names.js'
 
 const kinds: readonly FileKind[] = ['snapshot', 'log']
@@ -33,11 +33,12 @@ export function splitPath(path: string): { parent: string; prefix: string; name:
   return { parent: parent === '' ? '.' : parent, prefix, name }
 }
 
-/** Undefined if there is no such folder. */
+/** Undefined if there is no such folder. Throws for one that this user may not read, which would look empty. */
 export function namesIn(disk: Disk, folder: string): readonly string[] | undefined {
   try {
     return disk.list(folder)
-  } catch {
+  } catch (error) {
+    if (isForbidden(error)) throw error
     return undefined
   }
 }
@@ -46,7 +47,14 @@ export function namesIn(disk: Disk, folder: string): readonly string[] | undefin
 export function serversBelow(disk: Disk, path: string): readonly string[] {
   const names = namesIn(disk, path) ?? []
   const folders = names.filter((name) => name !== versionFolder).map((name) => inFolder(path, name))
-  return folders.filter((folder) => folderWith(disk, folder) !== undefined)
+  return folders.filter((folder) => {
+    try {
+      return folderWith(disk, folder) !== undefined
+    } catch {
+      // A folder such as lost+found is no candidate.
+      return false
+    }
+  })
 }
 
 /** Whether a server has started with this `dataDir` or `dataLogDir`. */

@@ -27,6 +27,8 @@ interface PurgeResult {
   readonly removed: readonly string[]
   /** Snapshots that no start could read, among those that were looked at. */
   readonly unreadable: readonly string[]
+  /** The errors of removals that have failed. */
+  readonly failures: readonly unknown[]
 }
 
 export async function purge(options: PurgeOptions, job = new Job()): Promise<PurgeResult> {
@@ -38,10 +40,10 @@ export async function purge(options: PurgeOptions, job = new Job()): Promise<Pur
   let readable = 0
   let oldest = snapshots.length
   while (readable < keep) {
-    if (--oldest < 0) return { removed: [], unreadable }
+    if (--oldest < 0) return { removed: [], unreadable, failures: [] }
     const path = inFolder(folders.snapshots, snapshots[oldest]!.name)
     if (await isReadableSnapshot(options, path, job)) readable++
-    else if (job.isCancelled) return { removed: [], unreadable }
+    else if (job.isCancelled) return { removed: [], unreadable, failures: [] }
     else unreadable.push(path)
   }
   const { zxid } = snapshots[oldest]!
@@ -52,15 +54,22 @@ export async function purge(options: PurgeOptions, job = new Job()): Promise<Pur
   for (const folder of new Set([folders.snapshots, folders.logs]))
     for (const name of await disk.list(folder))
       if ((lastDropped(name) ?? zxid) < zxid) dropped.push(inFolder(folder, name))
+  const [removed, failures]: [string[], unknown[]] = [[], []]
+  const remove = async (file: string): Promise<boolean> => {
+    try {
+      if (await job.changeFile(() => disk.remove(file))) removed.push(file)
+      return true
+    } catch (error) {
+      failures.push(error)
+      return false
+    }
+  }
   // Snapshots go before logs, oldest first, so each snapshot that an unfinished purge leaves has its logs.
-  const gone = [
-    ...dropped,
-    ...snapshots.slice(0, oldest).map(({ name }) => inFolder(folders.snapshots, name)),
-    ...logs.filter(({ name }) => !needed.has(name)).map(({ name }) => inFolder(folders.logs, name)),
-  ]
-  const removed: string[] = []
-  for (const file of gone) if (await job.changeFile(() => disk.remove(file))) removed.push(file)
-  return { removed, unreadable }
+  for (const folder of dropped) await remove(folder)
+  for (const { name } of snapshots.slice(0, oldest)) await remove(inFolder(folders.snapshots, name))
+  // A log that stays keeps the later ones: a leader that reads the logs for a learner can't see a gap between two epochs.
+  for (const { name } of logs) if (!needed.has(name) && !(await remove(inFolder(folders.logs, name)))) break
+  return { removed, unreadable, failures }
 }
 
 interface SnapshotCheck {

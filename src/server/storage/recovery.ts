@@ -10,7 +10,7 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { isTtlOwner } from '../../core/tree/ephemeral-owner.js'
 import { type Disk, inFolder } from './disk.js'
-import { reasonOf, StorageError } from './errors.js'
+import { isForbidden, permissionAdvice, reasonOf, StorageError } from './errors.js'
 import { checkFolders, type Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
 import { readSnapshot, snapshotChunks } from './snapshot/read-snapshot.js'
@@ -157,6 +157,9 @@ function loadSnapshot({
       logger.debug({ file, znodes: tree.size }, 'snapshot read')
       return { tree, sessions: new Map(sessions), zxid }
     } catch (error) {
+      // It may be intact, and the only file with some writes.
+      if (isForbidden(error))
+        throw new StorageError(file, `can't read it (${reasonOf(error)})`, permissionAdvice)
       logger.warn({ file }, `snapshot ignored: ${reasonOf(error)}`)
     }
   }

@@ -4,7 +4,7 @@
  */
 import { SessionIds } from '../../core/session/session-ids.js'
 import { type Disk, inFolder } from './disk.js'
-import { reasonOf, StorageError } from './errors.js'
+import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { removeDraft, replaceFile } from './replace-file.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 
@@ -25,7 +25,7 @@ export async function startSessionIds(
     await replaceFile(disk, folder, name, String(from))
   } catch (error) {
     const why = `can't write it (${reasonOf(error)})`
-    throw new StorageError(inFolder(folder, name), why, 'Free or repair the disk, then restart the server')
+    throw new StorageError(inFolder(folder, name), why, adviceFor(error))
   }
   return new SessionIds(sid, from)
 }

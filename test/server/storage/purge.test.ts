@@ -5,6 +5,11 @@ import { basename, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { create, filesOf, pathsOf, start } from '../../support/data-directory.js'
 import type { RunningServer } from '../../../src/server/server.js'
+import { SystemClock } from '../../../src/base/io/system-clock.js'
+import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
+import { nodeCompression } from '../../../src/server/io/disk/node-compression.js'
+import { foldersOf } from '../../../src/server/storage/folders.js'
+import { purge as purgeFiles } from '../../../src/server/storage/purge.js'
 import { temporaryFolder } from '../../support/folders.js'
 
 const names = Array.from({ length: 60 }, (_, index) => `n${index}`)
@@ -111,4 +116,20 @@ test('where fewer can be read than are to be kept, nothing is removed', async (t
   const again = await start(dataDir)
   t.deepEqual(pathsOf(again), paths)
   await again.stop()
+})
+
+test('a failed removal doesn’t stop the others, but leaves no gap between logs', async (t) => {
+  const { dataDir, snapshots } = await manySnapshots(t)
+  const logs = filesOf('log', dataDir)
+  const folders = foldersOf(dataDir, null)
+  mkdirSync(join(folders.snapshots, 'replaced.1'))
+  const stuck = ['replaced.1', snapshots[0]!, logs[1]!].map((file) => basename(file))
+  const disk = new FileDisk()
+  const remove = disk.background.remove.bind(disk.background)
+  disk.background.remove = (path) =>
+    stuck.includes(basename(path)) ? Promise.reject(new Error(path)) : remove(path)
+  const options = { disk, clock: new SystemClock(), compression: nodeCompression, folders, keep: 3 }
+  t.is((await purgeFiles(options)).failures.length, 3)
+  t.deepEqual(filesOf('snapshot', dataDir), [snapshots[0], ...snapshots.slice(-3)])
+  t.deepEqual(filesOf('log', dataDir), logs.slice(1))
 })

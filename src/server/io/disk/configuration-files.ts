@@ -2,7 +2,7 @@
  * A member's lists on this machine's disk. Beside `zoo.cfg` are Apache's files (BROADCAST-100): `zoo.cfg.dynamic.VERSION` is
  * active, and `zoo.cfg.dynamic.next` is pending. They are copies of the lists in the data directory.
  */
-import { chmodSync, copyFileSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { chmodSync, constants, copyFileSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
 import { decodeText } from '../../../base/text/decode-text.js'
@@ -24,6 +24,7 @@ import { type ListCopies, listFiles, readListFile, StoredLists } from '../../ens
 import { reasonOf } from '../../storage/errors.js'
 import { replaceFileSync } from '../../storage/replace-file.js'
 import { FileDisk } from './file-disk.js'
+import { findHeir, handOver } from './file-owners.js'
 
 const disk = new FileDisk()
 
@@ -176,11 +177,16 @@ const readList = (file: string): EnsembleConfig | undefined =>
 /** The copy gets the original's mode, so an earlier one may be read-only. */
 function backUp(zooCfg: string): void {
   rmSync(`${zooCfg}.bak`, { force: true })
-  copyFileSync(zooCfg, `${zooCfg}.bak`)
+  copyFileSync(zooCfg, `${zooCfg}.bak`, constants.COPYFILE_EXCL)
+  handOver(`${zooCfg}.bak`, findHeir(zooCfg))
 }
 
 /** The old file may have passwords, and be readable for this server alone. */
 function replaceKeepingMode(path: string, text: string): void {
   const old = statSync(path, { throwIfNoEntry: false })
-  replaceFileSync(disk, dirname(path), basename(path), text, (draft) => old && chmodSync(draft, old.mode))
+  replaceFileSync(disk, dirname(path), basename(path), text, (draft) => {
+    if (old === undefined) return
+    chmodSync(draft, old.mode)
+    if (process.geteuid?.() === 0) handOver(draft, old)
+  })
 }

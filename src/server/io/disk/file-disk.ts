@@ -15,6 +15,7 @@ import {
   writeSync,
 } from 'node:fs'
 import type { Claim, Disk, ReadableFile, WritableFile } from '../../storage/disk.js'
+import { createFileSync, explainingOwner, findHeir, handOver } from './file-owners.js'
 import { lockFolder } from './folder-lock.js'
 import { ThreadedDisk } from './threaded-disk.js'
 import { makeFolder } from '../../../base/io/make-folder.js'
@@ -23,11 +24,11 @@ export class FileDisk implements Disk {
   readonly background = new ThreadedDisk()
 
   makeFolder(folder: string): void {
-    makeFolder(folder)
+    explainingOwner(() => makeFolder(folder, (made) => handOver(made, findHeir(made))))
   }
 
   list(folder: string): readonly string[] {
-    return readdirSync(folder)
+    return explainingOwner(() => readdirSync(folder))
   }
 
   isSame(folder: string, other: string): boolean {
@@ -36,15 +37,15 @@ export class FileDisk implements Disk {
 
   /** 0 if there is no such file: it may go between two calls. */
   size(file: string): number {
-    return statSync(file, { throwIfNoEntry: false })?.size ?? 0
+    return explainingOwner(() => statSync(file, { throwIfNoEntry: false }))?.size ?? 0
   }
 
   read(file: string): Buffer {
-    return readFileSync(file)
+    return explainingOwner(() => readFileSync(file))
   }
 
   open(file: string): ReadableFile {
-    const fd = openSync(file, 'r')
+    const fd = openFile(file, 'r')
     return {
       read: (into, at, length, from) => readSync(fd, into, at, length, from),
       close: () => closeSync(fd),
@@ -52,11 +53,11 @@ export class FileDisk implements Disk {
   }
 
   create(file: string): WritableFile {
-    return new OpenFile(openSync(file, 'w'))
+    return new OpenFile(createFileSync(file))
   }
 
   truncate(file: string, size: number): void {
-    const fd = openSync(file, 'r+')
+    const fd = openFile(file, 'r+')
     try {
       ftruncateSync(fd, size)
       fsyncSync(fd)
@@ -77,11 +78,11 @@ export class FileDisk implements Disk {
   }
 
   rename(from: string, to: string): void {
-    renameSync(from, to)
+    explainingOwner(() => renameSync(from, to))
   }
 
   remove(path: string): void {
-    rmSync(path, { force: true, recursive: true })
+    explainingOwner(() => rmSync(path, { force: true, recursive: true }))
   }
 
   fsyncFolder(folder: string): void {
@@ -93,13 +94,15 @@ export class FileDisk implements Disk {
   }
 }
 
+const openFile = (path: string, flags: string): number => explainingOwner(() => openSync(path, flags))
+
 /** Windows syncs only what is open for writing, and Node can't open a folder that way. There, names depend on the journal of NTFS. */
 function fsyncReadOnly(path: string): void {
   if (process.platform !== 'win32') fsyncAt(path, 'r')
 }
 
 function fsyncAt(path: string, flags: 'r' | 'r+'): void {
-  const fd = openSync(path, flags)
+  const fd = openFile(path, flags)
   try {
     fsyncSync(fd)
   } finally {

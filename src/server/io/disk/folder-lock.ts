@@ -18,6 +18,8 @@ import { connect, createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Claim } from '../../storage/disk.js'
+import { isForbidden, reasonOf } from '../../storage/errors.js'
+import { withOwner } from './file-owners.js'
 
 /** A claim is one server's socket file. If nobody listens on it, its process has died, and the file is removed. */
 const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
@@ -39,9 +41,10 @@ export async function lockFolder(folder: string): Promise<Claim> {
     for (const name of readdirSync(folder)) {
       const [, pid] = claimName.exec(name) ?? []
       if (pid === undefined || name === own) continue
-      if (await isHeld(sockets.prefix + name)) {
+      const holder = await findHolder(sockets.prefix + name, join(folder, name), pid)
+      if (holder !== undefined) {
         unlock()
-        return { kind: 'taken', by: `process ${pid}, which listens on ${join(folder, name)}` }
+        return { kind: 'taken', by: holder }
       }
       rmSync(join(folder, name), { force: true })
     }
@@ -75,20 +78,28 @@ function listen(path: string): Promise<Server> {
     const server = createServer((socket) => socket.destroy())
     server.unref()
     server.on('error', reject) // stays attached, because accepting may fail later
-    server.listen(path, () => resolve(server))
+    // Another user's server must be able to tell whether this process has died.
+    server.listen({ path, writableAll: process.platform !== 'win32' }, () => resolve(server))
   })
 }
 
-function isHeld(path: string): Promise<boolean> {
+/** Describes the process that has a claim; undefined if it has died. */
+function findHolder(path: string, file: string, pid: string): Promise<string | undefined> {
+  const listening = `process ${pid}, which listens on ${file}`
   return new Promise((resolve) => {
     const socket = connect(path)
     socket.on('connect', () => {
       socket.destroy()
-      resolve(true)
+      resolve(listening)
     })
     socket.on('error', (error: NodeJS.ErrnoException) => {
       // macOS reports ENOTSOCK for a plain file, such as a claim from Windows.
-      resolve(!['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(error.code ?? ''))
+      if (['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(error.code ?? '')) resolve(undefined)
+      else if (!isForbidden(error)) resolve(listening)
+      else {
+        const why = reasonOf(withOwner(Object.assign(error, { path: file })))
+        resolve(`perhaps process ${pid} (${why}). If that process has ended, remove the file`)
+      }
     })
   })
 }

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { setImmediate } from '../../../base/io/real-time.js'
 import type { BackgroundDisk, BackgroundFile, DiskCallback } from '../../storage/disk.js'
 import { blockSize, CommitThread, type OpenFile } from './commit-thread.js'
+import { createFile, rethrowWithOwner } from './file-owners.js'
 
 export class ThreadedDisk implements BackgroundDisk {
   private readonly changes = new Set<Promise<void>>()
@@ -15,7 +16,7 @@ export class ThreadedDisk implements BackgroundDisk {
   }
 
   list(folder: string): Promise<readonly string[]> {
-    return fs.promises.readdir(folder)
+    return fs.promises.readdir(folder).catch(rethrowWithOwner)
   }
 
   async stat(file: string): ReturnType<BackgroundDisk['stat']> {
@@ -29,7 +30,7 @@ export class ThreadedDisk implements BackgroundDisk {
   }
 
   async read(file: string, from: number, length: number): Promise<Buffer> {
-    const handle = await fs.promises.open(file, 'r')
+    const handle = await fs.promises.open(file, 'r').catch(rethrowWithOwner)
     try {
       const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafeSlow(length), 0, length, from)
       return buffer.subarray(0, bytesRead)
@@ -39,11 +40,11 @@ export class ThreadedDisk implements BackgroundDisk {
   }
 
   rename(from: string, to: string): Promise<void> {
-    return this.track(fs.promises.rename(from, to))
+    return this.track(fs.promises.rename(from, to).catch(rethrowWithOwner))
   }
 
   remove(path: string): Promise<void> {
-    return this.track(fs.promises.rm(path, { force: true, recursive: true }))
+    return this.track(fs.promises.rm(path, { force: true, recursive: true }).catch(rethrowWithOwner))
   }
 
   fsyncFolder(folder: string): Promise<void> {
@@ -90,7 +91,7 @@ class ThreadedFile implements BackgroundFile, OpenFile {
   end = 0
   size = 0
   /** The steps since the last `submit`. */
-  private readonly steps: Step[] = [async () => (this.fd = await promisify(fs.open)(this.path, 'w'))]
+  private readonly steps: Step[] = [async () => (this.fd = await createFile(this.path))]
   /** Resolves after all earlier steps. */
   private submitted = Promise.resolve()
   private unfinishedSubmits = 0

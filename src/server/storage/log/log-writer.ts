@@ -13,7 +13,7 @@ import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
 import { inBackground } from '../background-disk.js'
 import { type BackgroundFile, type Disk, type DiskCallback, inFolder } from '../disk.js'
-import { reasonOf, StorageError } from '../errors.js'
+import { adviceFor, reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
 import { logEnd, logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
@@ -318,13 +318,7 @@ export class LogWriter {
 
   private fail(done: string, error: unknown): void {
     if (this.isFailed) return
-    this.stop(
-      new StorageError(
-        this.path,
-        `the log can't be ${done} (${reasonOf(error)})`,
-        'Free or repair the disk, then restart the server',
-      ),
-    )
+    this.stop(new StorageError(this.path, `the log can't be ${done} (${reasonOf(error)})`, adviceFor(error)))
   }
 
   private stop(error: StorageError | AssertionError): void {
