@@ -98,6 +98,19 @@ test('FILES-32: zeros follow the last record of a closed log, and of a recovered
     t.deepEqual(readFileSync(file).subarray(-12), Buffer.alloc(12), file)
 })
 
+test('verifying a data directory names the files that it leaves out', async (t) => {
+  const dataDir = await written(t)
+  for (const [verb, name] of [
+    [logVerify, 'log.1.gz'],
+    [snapshotVerify, 'snapshot.5.zst'],
+  ] as const) {
+    writeFileSync(join(dataDir, 'version-2', name), '')
+    const remarks: string[] = []
+    await verb([dataDir], { line() {}, flush: async () => {} }, { write: (text) => remarks.push(text) })
+    t.true(remarks.length === 1 && remarks[0]!.includes(`${name}: not verified`), remarks.join())
+  }
+})
+
 test('snapshot verify names the damaged file, and what is wrong with it', async (t) => {
   const dataDir = await written(t)
   const whole = filesOf('snapshot', dataDir).at(-1)!

@@ -2,10 +2,11 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { followsOnDisk, formatHex } from '../../core/tree/zxid.js'
+import { describeSkipped } from '../arguments/data-files.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { standardOutput } from '../terminal/output.js'
-import { logParts, logsAt } from './log-files.js'
+import { disk, logParts, logsAt } from './log-files.js'
 
 export const syntax = defineSyntax({
   usage: 'log verify FILE... [--json]',
@@ -16,7 +17,11 @@ Exit codes: 0: all are intact; 1: a log is damaged, or transactions are missing;
   flags: { json: flag.toggle('print one JSON object for each file') },
 })
 
-export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+export async function main(
+  args: readonly string[],
+  output = standardOutput(),
+  aside: { write(text: string): unknown } = process.stderr,
+): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
   let isDamaged = false
   for (const name of positional) {
@@ -31,6 +36,7 @@ export async function main(args: readonly string[], output = standardOutput()): 
           output.line(`${file}: ${line}`)
       await output.flush()
     }
+    for (const line of describeSkipped(disk, 'log', name)) aside.write(`${line}\n`)
   }
   return isDamaged ? 1 : 0
 }

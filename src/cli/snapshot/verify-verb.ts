@@ -2,6 +2,8 @@
 import { numbered } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { describeSkipped } from '../arguments/data-files.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { standardOutput } from '../terminal/output.js'
@@ -17,7 +19,11 @@ Exit codes: 0: all are intact; 1: a snapshot is damaged; 2: there is no such fil
   flags: { json: flag.toggle('print one JSON object for each file') },
 })
 
-export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+export async function main(
+  args: readonly string[],
+  output = standardOutput(),
+  aside: { write(text: string): unknown } = process.stderr,
+): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
   let isDamaged = false
   for (const file of positional.flatMap(snapshotsAt)) {
@@ -32,6 +38,8 @@ export async function main(args: readonly string[], output = standardOutput()): 
     else for (const problem of problems) output.line(`${file}: ${problem}`)
     await output.flush()
   }
+  for (const name of positional)
+    for (const line of describeSkipped(new FileDisk(), 'snapshot', name)) aside.write(`${line}\n`)
   return isDamaged ? 1 : 0
 }
 

@@ -4,7 +4,7 @@
  */
 import { argumentsOf, operationNames, resultFieldsOf } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { nearest } from '../../base/text/nearest-name.js'
+import { closest, nearest } from '../../base/text/nearest-name.js'
 import { type TraceLine, traceSubsystems } from './trace-event.js'
 
 /** The fields with 64-bit numbers. */
@@ -24,6 +24,10 @@ const wide: ReadonlySet<string> = new Set([
     .flatMap((op) => [...argumentsOf(op), ...resultFieldsOf(op)])
     .flatMap(([name, kind]) => (kind === 'long' || kind === 'ttl' ? name : [])),
 ])
+
+/** The optional keys of an event that the validator compares. */
+const checkedKeys = ['before', 'after', 'vars']
+const eventKeys = new Set(['seq', 'time', 'server', 'subsystem', 'instance', 'input', 'rule', ...checkedKeys])
 
 /** A line that isn't a trace event. */
 export class TraceFormatError extends Error {
@@ -75,6 +79,14 @@ export function decodeEvent(text: string, line: number): TraceLine {
     const known = meant === undefined ? `there are ${traceSubsystems.join(', ')}` : `did you mean ${meant}?`
     throw new TraceFormatError(line, `there is no subsystem ${JSON.stringify(value.subsystem)}; ${known}`)
   }
+  // Other implementations may add keys of their own, but a misspelt one would leave its field unchecked.
+  for (const key in value) {
+    const meant = eventKeys.has(key) ? undefined : closest(key, checkedKeys, 1)
+    if (meant !== undefined && !(meant in value))
+      throw new TraceFormatError(line, `there is no key ${JSON.stringify(key)}; did you mean ${meant}?`)
+  }
+  if (value.subsystem === 'connection' && (value.before === undefined) !== (value.after === undefined))
+    throw new TraceFormatError(line, 'an event of a connection needs both before and after, or neither')
   return value
 }
 

@@ -58,6 +58,21 @@ test('a line that is no event is rejected with its number', (t) => {
   }
 })
 
+test('a misspelt key is refused, since its field would go unchecked', (t) => {
+  const event = {
+    seq: 1,
+    time: 0,
+    server: 's',
+    subsystem: 'connection',
+    instance: '1',
+    input: { type: 'END' },
+  }
+  const decode = (more: object) => () => decodeEvent(JSON.stringify({ ...event, ...more }), 1)
+  t.throws(decode({ befor: 'a', aftr: 'b' }), { message: /no key "befor"; did you mean before\?/ })
+  t.throws(decode({ before: 'a', next: 'b' }), { message: /needs both before and after/ })
+  t.notThrows(decode({ before: 'a', after: 'b', thread: 7 }))
+})
+
 test('trace check: exit code 0 for an accepted trace, 1 for a rejected one, 2 for an unreadable one', async (t) => {
   t.is((await check(lines(start, { type: 'stop' }))).code, 0)
 
