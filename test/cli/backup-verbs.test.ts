@@ -69,7 +69,7 @@ test.serial('a backup is sent only to a server that reports a version of zoospec
   for (const [known, message] of [
     [
       { server_stats: { version: '3.9.6-1a2b, built on' } },
-      /is Apache ZooKeeper 3\.9\.6\.\n[^]*client ports/,
+      /is Apache ZooKeeper 3\.9\.6\.\n[^]*Stop all servers[^]*--log-dir/,
     ],
     [{ environment: { 'zookeeper.version': '3.8.7-1a2b, built on' } }, /is Apache ZooKeeper 3\.8\.7/],
     [{}, /^nothing is restored: .* reports no version .*not serving/],

@@ -52,11 +52,11 @@ async function readsAfterMove(writes: HeldWrites, to: number) {
   return reads
 }
 
-/** The error of a `delete` that must fail. It has the xid of the write that was lost. */
-async function errorOfSameXid(writes: HeldWrites): Promise<number> {
-  const folder = '/same-xid'
+/** The error of a `delete` that must fail. By default it has the xid of the write that was lost. */
+async function errorAfterMove(writes: HeldWrites, xid = lostXid): Promise<number> {
+  const folder = `/xid-${xid}`
   const moved = await move(writes, writes.second, folder)
-  const reply = moved.request({ op: 'delete', path: `${folder}/missing`, version: -1 }, lostXid)
+  const reply = moved.request({ op: 'delete', path: `${folder}/missing`, version: -1 }, xid)
   await sleep(moment)
   writes.release()
   const { err } = await reply
@@ -80,7 +80,9 @@ ifApache('SERVICE-55, CLIENT-36: Apache’s followers show an unanswered write o
     t.deepEqual(await readsAfterMove(writes, writes.second), { early: [], synced: ['own'] })
     t.deepEqual(await readsAfterMove(writes, writes.leader), { early: 'not answered', synced: ['own'] })
     // CLIENT-37: the answer is that of the lost `create`.
-    t.is(await errorOfSameXid(writes), ErrorCode.Ok)
+    t.is(await errorAfterMove(writes), ErrorCode.Ok)
+    // Advice: Use a client that continues its xids on the next connection (CLIENT-37). kazoo 2.11 doesn't.
+    t.is(await errorAfterMove(writes, lostXid + 1), ErrorCode.NoNode)
   }),
 )
 
@@ -100,13 +102,13 @@ test.serial('SERVICE-55: zoospec’s servers answer a sync after the session’s
 
 test.serial('WIRE-32, ANSWERS-15: a write gets its own answer, even if its xid is that of a lost one', (t) =>
   withWrites(zoospecCommand, async (writes) => {
-    t.is(await errorOfSameXid(writes), ErrorCode.NoNode)
+    t.is(await errorAfterMove(writes), ErrorCode.NoNode)
   }),
 )
 
 ifApache('ANSWERS-15: so it does at zoospec’s follower of Apache’s leader', (t) =>
   withWrites(`if [ {sid} = 3 ]; then ${apacheCommand()}; else ${zoospecCommand}; fi`, async (writes) => {
     t.is(writes.leader, 3)
-    t.is(await errorOfSameXid(writes), ErrorCode.NoNode)
+    t.is(await errorAfterMove(writes), ErrorCode.NoNode)
   }),
 )

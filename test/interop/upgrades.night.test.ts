@@ -40,6 +40,8 @@ async function write(t: ExecutionContext, ensemble: MixedEnsemble, sid: number, 
   return after
 }
 
+// Advice: Upgrade.
+// Advice: Upgrade. Until then, restart servers when clients write least.
 for (const from of apacheReleases.filter((release) => release !== currentRelease))
   for (const to of [currentRelease, 'zoospec'] as const) {
     const run = ifInstalled(canRun(from, currentRelease), 'zookeeper', test.serial)

@@ -13,6 +13,7 @@ reading('the sheet marks our repairs, and says what Apache does', async (t, { pa
   await go('zab-on-one-sheet.html')
   t.regex(await page.locator('.sheet li', { hasText: 'forgets its ACKs' }).innerText(), /B61†$/)
   t.regex(await page.locator('.sheet li', { hasText: 'then send ACK, in order' }).innerText(), /B52$/)
+  t.regex(await page.locator('.sheet li', { hasText: 'whose pair is later' }).innerText(), /B27$/)
   t.regex(await page.locator('.sheet-notes').innerText(), /†B61 Apache.s leader still counts the ACK/)
 })
 

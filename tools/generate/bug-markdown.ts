@@ -1,12 +1,13 @@
 /** The pieces of Markdown that the lists of Apache's bugs share. Links are relative to `docs/`. */
 import { issueAddress } from '../../src/base/rules/apache-issues.js'
 import { slug } from '../../src/site/render-markdown.js'
+import { currentRelease } from '../install/apache-releases.js'
 import type { ApacheBug } from '../traceability/apache-bugs.js'
 
 export const generatedMark =
   '<!-- Written by `npm run generate deviations` from the notes in spec/. Edit the notes. -->'
 
-export const adviceLimit = 'The advice follows from the cause; most of it was not tried on running servers.'
+export const adviceLimit = `Tests carry out the advice for bugs that lose data on ${currentRelease}, unless it is marked as untried. They check that it does no harm, not that it prevents each loss.`
 
 export const formatReleases = ({ observed, read, fixed }: ApacheBug): string =>
   Object.entries({ observed, read, fixed })

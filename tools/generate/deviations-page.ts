@@ -32,7 +32,7 @@ ${formatTable(['harm', 'bugs', `without a known fix in ${currentRelease}`], coun
 
 - **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** that only the source does. Other releases may deviate too.
 - An empty \`issue\` cell means that we know of no report.
-- ${adviceLimit}
+- ${adviceLimit} Most other advice follows from the cause, and is untried.
 
 ${generatedMark}
 

@@ -25,7 +25,7 @@ export const syntax = defineSyntax({
   usage: 'restore FILE [SERVER|DIR]',
   about: `Replaces all data of a server with a backup. Every session ends. SERVER is the address of its admin server, such as
 http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, name its dataDir instead.
-A running server of Apache ZooKeeper is refused, with its own procedure.
+A running server of Apache ZooKeeper is refused: stop it, and name its folder.
 The earlier files stay in a folder replaced.ZXID beside the new ones.
 Exit codes: 0: restored; 2: not restored, or unknown because the leader has changed.`,
   positional: { min: 1, max: 2, missing: 'zoospec restore needs a FILE' },
@@ -76,12 +76,11 @@ async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
 }
 
-const apacheProcedure = `Its command restore, since 3.9, changes only the server that is asked, and a restart can undo it. Apache's own procedure is:
-  1. Block the client ports of all servers, and save the current data if you may need it.
-  2. On each server, move the files of dataDir and dataLogDir elsewhere. Then post the same backup to it:
-     curl -H 'Authorization: digest USER:PASSWORD' -H 'Content-Type: application/octet-stream' --data-binary @FILE http://HOST:8080/commands/restore
-  3. Open the client ports when all servers have the backup.
-Or stop all servers, and run for each one: zoospec restore FILE DATADIR`
+const apacheProcedure = `Its command restore, since 3.9, changes only the server that is asked, and a restart can undo it. Restore in the folders instead:
+  1. Stop all servers.
+  2. For each server, run: zoospec restore FILE DATADIR
+     Add --log-dir DATALOGDIR if it has a dataLogDir.
+  3. Start the servers when all commands have printed the same zxid.`
 
 /** Throws unless the server is zoospec's. Apache's servers report success, but restore only the one that is asked. */
 async function refuseApache(address: AdminAddress): Promise<void> {
