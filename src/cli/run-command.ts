@@ -23,7 +23,6 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   const found = findVerb(named)
   if (found === undefined) throw Object.assign(unknownVerb(named), { help: overview() })
   const { verb, rest } = found
-  if (verb.onlyPrints) succeedWhenUnread()
   const { syntax, main } = await verb.load()
   // Loaded on demand, so that `serve` finds the parser in its bundle.
   const help = async () => (await import('./arguments/syntax.js')).formatHelp(syntax, rest)
@@ -31,6 +30,7 @@ export async function runCommand(args: readonly string[], write: (text: string) 
     write(await help())
     return 0
   }
+  if (verb.onlyPrints) succeedWhenUnread()
   try {
     return await main(rest)
   } catch (error) {
