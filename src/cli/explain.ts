@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { findRules, type RuleMatches, suggestionFor } from '../base/rules/find-rules.js'
 import { formatFound, formatMessage } from '../base/rules/format-rules.js'
 import { findErrorName, findMessages, isLogLine } from '../base/rules/log-lines.js'
+import { cleanPasted } from '../base/rules/pasted-text.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { InputError } from '../check/model/input-error.js'
 import * as flag from './arguments/flag.js'
@@ -23,7 +24,7 @@ export const syntax = defineSyntax({
   ZOOKEEPER-4643     a known bug, also by its number alone
   observer           a term: its meaning, and the rules that mention it
   'Len error 4096'   a line or stack trace from Apache's log: its meaning, and whether it is harmless
-  "ephemeral quota"  other words: the rules that contain all of them, or else the rarest
+  "ephemeral quota"  other words: the rules that contain all of them, or else the rarest of up to 3 keywords
 Exit code 0: found; 1: nothing found.`,
   positional: { max: Infinity },
   flags: { json: flag.toggle('print the result as JSON') },
@@ -50,26 +51,31 @@ export function explainFrom(index: SpecIndex, args: readonly string[], { write, 
   if (matches.only !== undefined)
     parts.push(`No rule contains all of "${asked}". Rules with ${matches.only}:\n`)
   if (matches.rows.length + matches.rules.length > 0)
-    parts.push(formatFound(matches, errorIn(index, asked) ?? asked.trim(), look))
+    parts.push(formatFound(matches, errorIn(index, asked) ?? asked, look))
   if (isJson) write(`${JSON.stringify({ ...matches, ...(messages.length > 0 && { messages }) })}\n`)
   else write(parts.length > 0 ? parts.join('\n') : formatMiss(index, asked))
   return parts.length > 0 ? 0 : 1
 }
 
 function parseQuery(args: readonly string[]): { asked: string; isJson: boolean } {
-  // An error's number looks like a flag, and so can any word of an unquoted log line.
+  // Any word of an unquoted log line can look like a flag. Elsewhere, a misspelt flag is an error.
   const whole = args.join(' ')
   const isPasted = isLogLine(whole) || findMessages(whole).length > 0
-  const isText = (argument: string): boolean =>
-    isPasted ? !/^--[a-z]|^-json$/.test(argument) : /^-\d+$/.test(argument)
-  const { positional, flags } = parseArguments(
-    syntax,
-    args.filter((argument) => !isText(argument)),
-  )
-  const asked = [...args.filter(isText), ...positional].join(' ')
+  const isFlag = (argument: string): boolean =>
+    (isPasted ? /^--?json$/ : /^--?[a-z][a-z-]{0,30}(?:=\w*)?$/).test(argument)
+  const { flags } = parseArguments(syntax, args.filter(isFlag))
+  const asked = cleanPasted(args.filter((argument) => !isFlag(argument) && argument !== '--').join(' '))
   if (asked === '') throw new UsageError('explain needs a rule, an error, an operation or a message')
   return { asked, isJson: flags.json }
 }
+
+/** A longer text is no search for words, and such a search would take long. */
+const maxSearchLength = 200
+
+const isPastedText = (asked: string): boolean => asked.length > maxSearchLength || isLogLine(asked)
+
+/** A message without its time and level is still a sentence: it is longer, or has a capital or punctuation. */
+const isKeywords = (asked: string): boolean => /^[a-z]\w*(?: \w+){1,2}$/.test(asked)
 
 /** The spec's name for the error that Java has printed. */
 function errorIn({ rows }: SpecIndex, asked: string): string | undefined {
@@ -82,13 +88,13 @@ function findInSpec(index: SpecIndex, asked: string, isKnownMessage: boolean): R
   const error = errorIn(index, asked)
   if (error !== undefined) return findRules(index, error)
   const nothing = { rows: [], rules: [] }
-  if (isLogLine(asked)) return nothing
+  if (isPastedText(asked)) return nothing
   const matches = findRules(index, asked)
-  return isKnownMessage && matches.only !== undefined ? nothing : matches
+  return matches.only !== undefined && (isKnownMessage || !isKeywords(asked)) ? nothing : matches
 }
 
 function formatMiss(index: SpecIndex, asked: string): string {
-  if (isLogLine(asked))
+  if (isPastedText(asked))
     return `This log line has none of the ${index.messages.length} messages in docs/log-messages.md.\nTry it with its exception and the lines around it, or look up one of its words.\n`
   const meant = suggestionFor(index, asked)
   return `The spec has nothing about ${asked}${meant === undefined ? '' : `; did you mean ${meant}?`}\n`
