@@ -7,6 +7,7 @@ import test, { type ExecutionContext } from 'ava'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
 import { connect } from '../../src/client/io/connect.js'
+import { LocalEnsemble } from '../../src/cli/ensemble/local-ensemble.js'
 import { cliPath, runCli, runNode } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { skipUnless } from '../support/skips.js'
@@ -74,6 +75,13 @@ asRoot('what root writes into a data directory belongs to its owner, also if roo
     ['restore', backup, dataDir],
   ])
     t.is(runCli(args).status, 0, args[0])
+  t.deepEqual(ofRoot(), [])
+})
+
+asRoot('the folders of a local ensemble belong to the owner of --data-dir', async (t) => {
+  const { top, ofRoot } = await prepare(t)
+  await LocalEnsemble.make({ size: 2, clientPort: 1, tickTime: 100, folder: join(top, 'new') })
+  t.deepEqual(readdirSync(join(top, 'new', '2')).sort(), ['myid', 'zoo.cfg'])
   t.deepEqual(ofRoot(), [])
 })
 

@@ -1,10 +1,13 @@
 /** An ensemble of zoospec's own servers on this machine, each a process, for `zoospec ensemble`. */
+import { closeSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freeMembers, memberLine } from '../../base/io/ensemble-processes.js'
 import { statusOf } from '../../base/io/four-letter-words.js'
+import { makeFolder } from '../../base/io/make-folder.js'
 import { execCommand, ServerProcess } from '../../base/io/server-process.js'
 import { epochOf } from '../../core/tree/zxid.js'
+import { createFileSync, explainingOwner, findHeir, handOver } from '../../server/io/disk/file-owners.js'
 
 interface LocalEnsembleOptions {
   readonly size: number
@@ -34,6 +37,12 @@ export interface MemberMode {
 const program = fileURLToPath(new URL('../main.js', import.meta.url))
 const command = execCommand(process.execPath, program, 'serve', '{config}', '--log-level', 'warn')
 
+/** Creates a member's folder and empty files. If root runs this, they go to the owner of the folder above. */
+function createMemberFiles(folder: string): void {
+  explainingOwner(() => makeFolder(folder, (made) => handOver(made, findHeir(made))))
+  for (const name of ['zoo.cfg', 'myid']) closeSync(createFileSync(join(folder, name)))
+}
+
 export class LocalEnsemble {
   private readonly servers: readonly ServerProcess[]
   private onEnd: (sid: number, why: string) => void = () => {}
@@ -56,6 +65,7 @@ export class LocalEnsemble {
   static async make(options: LocalEnsembleOptions): Promise<LocalEnsemble> {
     const { size, clientPort, adminPort, tickTime, folder } = options
     const members = (await freeMembers(size)).map((each, at) => ({ ...each, clientPort: clientPort + at }))
+    for (const { sid } of members) createMemberFiles(join(folder, String(sid)))
     return new LocalEnsemble(
       members.map(({ sid, clientPort }) => ({ sid, clientPort, folder: join(folder, String(sid)) })),
       [
