@@ -5,6 +5,7 @@ import { InputError } from '../check/model/input-error.js'
 import { CompileError } from '../core/machine/structure.js'
 import { runCommand } from './run-command.js'
 import { exitWhenUnread } from './terminal/closed-pipe.js'
+import { allowExit, forbidExit } from './terminal/early-exit.js'
 import { UsageError } from './usage.js'
 import { EncodingError } from '../base/text/decode-text.js'
 
@@ -35,6 +36,7 @@ process.on('uncaughtException', (error) => {
   process.exit(2)
 })
 
+forbidExit()
 try {
   process.exitCode = await runCommand(process.argv.slice(2), (text) => void process.stdout.write(text))
 } catch (error) {
@@ -42,4 +44,6 @@ try {
   if (!(error instanceof UsageError || isAboutInput(error))) throw error
   report(error)
   process.exitCode = 2
+} finally {
+  allowExit()
 }

@@ -9,6 +9,7 @@ import { conformWith } from '../../src/cli/conform/conform-verb.js'
 import { main as diagrams } from '../../src/cli/diagrams.js'
 import { diffWith } from '../../src/cli/diff/diff-verb.js'
 import { checkWritable, writeOrReport } from '../../src/cli/arguments/output-files.js'
+import { main as merge } from '../../src/cli/merge/merge-verb.js'
 import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { main as traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
@@ -97,4 +98,15 @@ onFullDisk('traces that can’t be written any more end with the name of their f
     instanceOf: InputError,
     message: /^--out: \/dev\/full can't be written: ENOSPC/,
   })
+})
+
+onFullDisk('a run that passes exits with 2 if its report is lost', async (t) => {
+  const folder = temporaryFolder(t)
+  const walk = ['--model', 'quiet', '--walk', '--states', '10', '--workers', '1']
+  const check = (...more: string[]) => checkWith(smallEngine([]), [...walk, ...more], kept(), never)
+  t.is(await check('--report', folder, '--out', folder), 0)
+  t.is(await merge([folder], kept()), 0)
+  t.is(await merge([folder, '--out', '/dev/full'], kept()), 2)
+  mkdirSync(join(folder, 'out', 'report.md'), { recursive: true })
+  t.is(await check('--out', join(folder, 'out')), 2)
 })

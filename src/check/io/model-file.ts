@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { AnyStateMachine } from 'xstate'
 import type { ModelRequest } from '../model/counterexample.js'
-import { InputError } from '../model/input-error.js'
+import { InputError, rejectMisspelt } from '../model/input-error.js'
 import type { Model } from '../model/model.js'
 import { type OwnRecipe, ownRecipeModel } from '../systems/recipes/own-recipe.js'
 import type { Space } from '../model/space.js'
@@ -17,17 +17,31 @@ const parts = ['name', 'processes', 'initial', 'actions', 'next', 'invariants', 
 export async function loadModel({ model: path, bounds }: ModelRequest): Promise<Model<unknown, unknown>> {
   const exported = await importFile(path, 'model')
   const { model: value, recipe } = exported as { readonly model?: unknown; readonly recipe?: unknown }
+  if (recipe !== undefined && value !== undefined)
+    throw new InputError(`${path}: expected export const model, or recipe; found both`)
   if (recipe !== undefined) return ownRecipeModel(path, recipe, bounds)
   if (value === undefined) {
     const names = Object.keys(exported)
     const found = names.length === 0 ? '' : `; found exports ${names.join(', ')}`
     throw new InputError(`${path}: expected export const model, or recipe${found}`)
   }
+  const unread = new Set(Object.keys(bounds))
+  const watched = new Proxy(bounds, {
+    get(target, name: string) {
+      unread.delete(name)
+      return target[name]
+    },
+  })
   const made: unknown =
-    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(bounds) : value
+    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(watched) : value
   for (const part of parts)
     if (typeof made !== 'object' || made === null || !(part in made))
       throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
+  rejectMisspelt(made as object, ['goal', 'mayEnd'], `${path}: the model`)
+  // A model may also read a bound later, in a step.
+  const words = decodeText(readFileSync(path), path).split(/[^\w$]+/)
+  const unused = [...unread].find((name) => typeof value !== 'function' || !words.includes(name))
+  if (unused !== undefined) throw new InputError(`${path}: the model reads no bound ${unused}`)
   return made as Model<unknown, unknown>
 }
 

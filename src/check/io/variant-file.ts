@@ -10,7 +10,7 @@ import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
 import { decodeText } from '../../base/text/decode-text.js'
 import { formatErrorPlace } from '../model/error-place.js'
-import { didYouMean, InputError } from '../model/input-error.js'
+import { didYouMean, InputError, rejectMisspelt } from '../model/input-error.js'
 import { checkAdditions, type FieldErrorThrower } from './variant-additions.js'
 import { importFile } from './source-file.js'
 import { refusalOf } from '../variants/refused-changes.js'
@@ -118,7 +118,10 @@ function readVariant(value: unknown, path: string): Variant {
   )
   checkAdditions(value, wrong)
   if (!Array.isArray(goals)) return wrong('goals', 'a list of goals', goals)
-  goals.forEach((goal: unknown, at) => checkGoal(goal, `goals[${at}]`, wrong))
+  for (const [at, goal] of goals.entries()) {
+    checkGoal(goal, `goals[${at}]`, wrong)
+    rejectMisspelt(goal as object, ['from', 'repairs'], `${path}: goals[${at}]`)
+  }
   if (!isFields(bounds)) return wrong('bounds', 'an object, such as { servers: 3 }', bounds)
   for (const [name, bound] of Object.entries(bounds))
     if (!['number', 'boolean', 'string'].includes(typeof bound))

@@ -1,6 +1,6 @@
 /**
  * A verb's output files. They are checked before it starts, so that a mistyped name doesn't cost a long run. If writing fails
- * later, only the file is lost, not the result.
+ * later, the result is still printed.
  */
 import {
   accessSync,
@@ -57,3 +57,7 @@ export function writeOrReport(file: string, text: string, { aside }: Output): bo
     return false
   }
 }
+
+/** A job must not pass without a file that it asked for, or it would use a stale one. Any other exit code stays. */
+export const failUnlessWritten = (code: number, isWritten: boolean): number =>
+  code === 0 && !isWritten ? 2 : code

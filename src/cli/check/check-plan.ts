@@ -1,7 +1,7 @@
 /** Turns the command line of `zoospec check` into models, bounds and options. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
+import { join, parse } from 'node:path'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { decodeText } from '../../base/text/decode-text.js'
@@ -114,6 +114,7 @@ function earlierWalks(file: string): EarlierWalks {
 }
 
 const exportsVariant = /\bexport\s+(?:const|let|var)\s+variant\b|\bexport\s*\{[^}]*\bvariant\b/
+const exportsOtherName = /\bexport\s+(?:default|const\s+\w+\s*=)\s*defineVariant\(/
 
 /**
  * The variants in the folder that `--variant` names.
@@ -121,11 +122,18 @@ const exportsVariant = /\bexport\s+(?:const|let|var)\s+variant\b|\bexport\s*\{[^
  */
 function variantFiles(folder: string | undefined): readonly string[] {
   if (folder === undefined || statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return []
-  const files = readdirSync(folder)
+  const sources = readdirSync(folder)
     .filter((name) => /(?<!\.d)\.[mc]?[jt]s$/.test(name))
     .sort()
     .map((name) => join(folder, name))
-    .filter((file) => exportsVariant.test(decodeText(readFileSync(file), file)))
+    .map((file) => ({ file, text: decodeText(readFileSync(file), file) }))
+  const isImported = (file: string) => sources.some(({ text }) => text.includes(`./${parse(file).name}.`))
+  // Loading refuses a variant under another name, unless it is only a part of another variant.
+  const files = sources
+    .filter(
+      ({ file, text }) => exportsVariant.test(text) || (exportsOtherName.test(text) && !isImported(file)),
+    )
+    .map(({ file }) => file)
   if (files.length > 0) return files
   throw new UsageError(`--variant: no file in ${folder} exports a variant`)
 }

@@ -11,6 +11,7 @@ import { findSlips } from '../../check/io/variant-slips.js'
 import { changedMachines, type ModelOption, runs } from '../../check/model/model-options.js'
 import { findIgnoredKeys, formatIgnoredKey } from '../../check/variants/ignored-keys.js'
 import { specMachines } from '../../check/variants/spec-machines.js'
+import { failUnlessWritten } from '../arguments/output-files.js'
 import { parseArguments } from '../arguments/syntax.js'
 import { partOf } from '../part/part-flags.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
@@ -57,14 +58,15 @@ export async function checkWith(
     return checked
   }
   const report = async (code: number, name = 'report.md'): Promise<number> => {
+    let isWritten = true
     if (out !== undefined && reports.length > 0) {
       // Loaded on demand: it imports every machine.
       const { writeReport } = await import('./write-report.js')
-      writeReport(join(out, name), reports, output)
+      isWritten = writeReport(join(out, name), reports, output)
     }
     // No part has the whole verdict.
     if (name === 'report.md') output.write(verdicts.join(''))
-    return code
+    return failUnlessWritten(code, isWritten)
   }
   if (cluster !== undefined && part !== undefined) {
     const { plan, request } = clusterPlan(plans)

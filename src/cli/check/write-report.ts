@@ -17,8 +17,8 @@ export interface PlanReport extends Omit<ReportedCheck, 'change'> {
   readonly plan: CheckPlan
 }
 
-/** If writing fails, only the file is lost, not the verdict. */
-export function writeReport(file: string, reports: readonly PlanReport[], output: Output): void {
+/** If writing fails, the verdict is still printed. @returns whether it was written */
+export function writeReport(file: string, reports: readonly PlanReport[], output: Output): boolean {
   try {
     const checks = reports.map(({ plan: { variant }, ...check }) =>
       variant === undefined ? check : { ...check, change: describeChange(variant) },
@@ -26,8 +26,10 @@ export function writeReport(file: string, reports: readonly PlanReport[], output
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, reportPage(checks))
     if (!reports.some(({ plan }) => plan.json)) output.write(`report: ${file}\n`)
+    return true
   } catch (error) {
     output.aside.write(`${file} is not written: ${(error as Error).message}\n`)
+    return false
   }
 }
 

@@ -13,6 +13,7 @@ import { scenarioResult } from '../../conform/real/io/scenario-result.js'
 import { currentEdition } from '../../conform/suite/report/editions.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf } from '../../conform/suite/report/report.js'
+import { failUnlessWritten } from '../arguments/output-files.js'
 import { formatSummary } from '../../conform/suite/report/terminal-report.js'
 import type { Result } from '../../conform/suite/result.js'
 import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
@@ -77,9 +78,9 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
     seconds,
     ...validating,
   })
-  writeReportFiles(report, flags, output)
+  const isWritten = writeReportFiles(report, flags, output)
   if (!flags.json) output.write(formatSummary(report, output.look))
-  return exitCodeOf(report)
+  return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 
 /** Runs a scenario up to `tries` times. Returns the run that violates a rule, or else the one that matched the most steps. */

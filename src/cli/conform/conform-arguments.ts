@@ -119,7 +119,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     },
     { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
     { flag: 'variant', excludes: ['all', 'compare'] },
-    { flag: 'compare', excludes: ['baseline'] },
+    { flag: 'compare', excludes: ['baseline', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
     {
       flag: 'servers',
       needs: 'launch',

@@ -17,7 +17,7 @@ import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import { findingsOf, type Result, type Suite } from '../../conform/suite/result.js'
 import { isWorse, shareWaivers, verdictOf, withGravestFirst } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
-import { writeOrReport } from '../arguments/output-files.js'
+import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
 import { readFindings } from './waivers-argument.js'
@@ -122,22 +122,26 @@ export function validateRun(run: Run): Report {
   return { ...counted, classes: scoreClasses(counted) }
 }
 
-export function writeReportFiles(report: Report, flags: ReportFlags, output: Output): void {
+/** @returns whether all were written */
+export function writeReportFiles(report: Report, flags: ReportFlags, output: Output): boolean {
   const formats = { junit: junitReport, tap: tapReport, html: htmlReport }
-  for (const name of ['junit', 'tap', 'html'] as const) {
+  const written = (['junit', 'tap', 'html'] as const).map((name) => {
     const file = flags[name]
-    if (file !== undefined)
+    return (
+      file === undefined ||
       writeOrReport(file, formats[name](withSuitesInFiles(withholdDetails(report))), output)
-  }
+    )
+  })
+  return !written.includes(false)
 }
 
 /** @returns the exit code */
 export function printReport(run: Run, flags: ReportFlags, output: Output): number {
   const report = validateRun(run)
-  writeReportFiles(report, flags, output)
+  const isWritten = writeReportFiles(report, flags, output)
   if (flags.json) output.write(jsonReport(withholdDetails(report)))
   else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))
-  return exitCodeOf(report)
+  return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 
 /** Two suites run the same files of cases, so a report of several names the suite before the file. */

@@ -14,7 +14,7 @@ import { engine, type Engine } from '../../check/io/engine.js'
 import { loadVersion } from '../../check/io/load-version.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import * as flag from '../arguments/flag.js'
-import { writeOrReport } from '../arguments/output-files.js'
+import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
@@ -54,15 +54,17 @@ export async function diffWith(
   output.write(formatDiff(...versions, machines, compareRules(...versions), output.look))
 
   const { out } = flags
+  let isWritten = true
   if (out !== undefined) {
     const files = await diffFiles(machines)
     mkdirSync(out, { recursive: true })
     const written = files.filter(({ name, text }) => writeOrReport(join(out, name), text, output))
+    isWritten = written.length === files.length
     output.write(`${written.length} files in ${out}\n`)
     for (const { name, isUnchanged } of written)
       if (!isUnchanged) output.write(`  shows the change: ${join(out, name)}\n`)
   }
-  if (!flags.check) return 0
+  if (!flags.check) return failUnlessWritten(0, isWritten)
   const differing = machines.filter(({ kind }) => kind !== 'same').map(({ id }) => id)
   const changed = versions.some(({ variant }) => variant?.quorums !== undefined)
     ? [...new Set([...differing, 'leader'])]
@@ -79,9 +81,10 @@ export async function diffWith(
   )
   line.clear()
   output.write(formatComparison(verdicts, versions, output.look))
-  return exitCodeOf(
+  const code = exitCodeOf(
     verdicts.flatMap(({ verdicts }) =>
       verdicts.flatMap((result) => (typeof result === 'string' ? [] : [result.verdict])),
     ),
   )
+  return failUnlessWritten(code, isWritten)
 }

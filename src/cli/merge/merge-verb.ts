@@ -14,7 +14,7 @@ import { decodeText } from '../../base/text/decode-text.js'
 import { shellWord } from '../../base/text/shell-word.js'
 import { InputError } from '../../check/model/input-error.js'
 import * as flag from '../arguments/flag.js'
-import { writeOrReport } from '../arguments/output-files.js'
+import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { type Output, terminal } from '../terminal/output.js'
 
@@ -41,9 +41,9 @@ export async function main(args: readonly string[], output: Output = terminal())
   const [folder] = positional
   const report = mergeParts(readParts(folder))
   const text = `${JSON.stringify(report, null, 1)}\n`
-  writeOrReport(flags.out ?? join(folder, 'merged.json'), text, output)
+  const isWritten = writeOrReport(flags.out ?? join(folder, 'merged.json'), text, output)
   output.write(flags.json ? text : formatMerged(report, output.look))
-  return exitCodes[report.verdict]
+  return failUnlessWritten(exitCodes[report.verdict], isWritten)
 }
 
 /**

@@ -9,6 +9,7 @@ import { startTcpProxy, type ProxyObserver } from '../../conform/io/tcp-proxy.js
 import { openTrace, type TraceFile } from '../../server/io/trace-file.js'
 import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
+import { failUnlessWritten } from '../arguments/output-files.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
 import { type Output, terminal } from '../terminal/output.js'
@@ -18,7 +19,7 @@ export const syntax = defineSyntax({
   usage: 'proxy --target HOST:PORT [--listen PORT] [--print] [--trace FILE]',
   about: `Forwards connections to a running server unchanged, and reports violated rules until Ctrl-C: replies out of order, zxids that decrease,
 notifications without a watch or too late, impossible errors. Other clients may bypass the proxy, so it checks nothing that depends on the whole tree.
-Exit code 1: a rule was violated.`,
+Exit codes: 0: no violation; 1: a rule was violated; 2: no reply was checked, or the trace can't be written.`,
   flags: {
     listen: flag.custom(
       '[HOST:]PORT',
@@ -46,7 +47,11 @@ export async function proxyWith(
   const { flags } = parseArguments(syntax, args)
   const { target, trace: file, listen: at = { host: '127.0.0.1', port: 0 } } = flags
   const to = addressOf(target)
-  const failed = (message: string) => void output.aside.write(`${message}\n`)
+  let isWritten = true
+  const failed = (message: string) => {
+    isWritten = false
+    output.aside.write(`${message}\n`)
+  }
   const trace = file !== undefined ? openTrace(file, target, failed) : undefined
   const watcher = new ProxyListener(output, flags.print, trace)
   try {
@@ -61,7 +66,8 @@ export async function proxyWith(
   output.write(
     `${amount(validated)} replies checked, ${broken === 0 ? 'no violation' : numbered(broken, 'violation')}\n`,
   )
-  return broken === 0 ? 0 : 1
+  if (broken > 0) return 1
+  return validated === 0 ? 2 : failUnlessWritten(0, isWritten)
 }
 
 class ProxyListener implements ProxyObserver {

@@ -1,4 +1,5 @@
 /** Ends the command when the reader of its output has left, as in `zoospec check | head`. An unfinished run never exits with 0. */
+import { allowExit } from './early-exit.js'
 
 /** The code of a process that SIGPIPE has ended. */
 const brokenPipe = 141
@@ -13,6 +14,8 @@ export function exitWhenUnread(error: NodeJS.ErrnoException): void {
 /** For a verb that only prints, a reader that has read enough is a success. */
 export function succeedWhenUnread(): void {
   process.stdout.once('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EPIPE') process.exit(0)
+    if (error.code !== 'EPIPE') return
+    allowExit()
+    process.exit(0)
   })
 }

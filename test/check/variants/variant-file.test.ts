@@ -103,6 +103,11 @@ const broken: readonly (readonly [what: string, text: string, message: RegExp])[
     made('', "invariants: [{ model: 'tree', rule: 'X', name: 'x' }]"),
     /\[0\]\.broken must be a function/,
   ],
+  [
+    'goal',
+    made('', "goals: [{ model: 'tree', rule: 'X', name: 'x', holds: () => true, repair: false }]"),
+    /goals\[0\] has no field repair; did you mean repairs\?/,
+  ],
   ['machine', made('sesion: patch({})'), /no machine sesion; there are .*did you mean session\?/],
   ['change', made('session: {}'), /machines\.session must be a function/],
   ['result', made('session: () => 3'), /machines\.session must return a machine, found 3/],

@@ -1,5 +1,5 @@
 /** The proxy changes no bytes, reports nothing on a conformant server, and finds each kind of mistake on a faulty one. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { text as readAll } from 'node:stream/consumers'
@@ -20,6 +20,7 @@ import { Members } from '../../support/members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { type Alter, startAlteringProxy } from '../../conform/suite/altering-proxy.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
+import { skipUnless } from '../../support/skips.js'
 
 const server = startServer({ config: { maxClientCnxns: 0, extendedTypesEnabled: true } })
 const folder = newFolder()
@@ -76,6 +77,21 @@ test('a conformant server has no findings, and its trace is accepted', async (t)
   const { rejection, events } = await validateTrace(service, readFileSync(file, 'utf8').split('\n'))
   t.is(rejection, undefined)
   t.true(events > 500)
+})
+
+skipUnless(
+  existsSync('/dev/full'),
+  'this system has no /dev/full',
+  test,
+)('a lost trace is no success', async (t) => {
+  const ask = async (port: number) => {
+    const client = await connectClient({ port })
+    await client.request(parseRequest('exists /'))
+    await client.close()
+  }
+  const { code, text } = await through((await server).port, ask, '--trace', '/dev/full')
+  t.regex(text, /[1-9]\d* replies checked, no violation/)
+  t.is(code, 2)
 })
 
 /** One client watches /told, another writes it, and the replies are altered. */
@@ -145,7 +161,7 @@ test('other protocols are forwarded and reported', async (t) => {
     },
     '--print',
   )
-  t.is(code, 0, text)
+  t.is(code, 2, 'no reply was checked')
   t.regex(text, /1 > ruok/)
   t.regex(text, /2 > not ZooKeeper's protocol, forwarded unread/)
 })
@@ -161,7 +177,7 @@ test('an unreachable server is reported once', async (t) => {
     for (let times = 0; times < 3; times++)
       await t.throwsAsync(connectClient({ port }), undefined, 'the client is closed')
   })
-  t.is(code, 0)
+  t.is(code, 2)
   t.is(text.match(/can't reach the server, closing client connections: connect ECONNREFUSED/g)?.length, 1)
 })
 
