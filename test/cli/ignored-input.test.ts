@@ -1,7 +1,7 @@
 /** A verb refuses input that it would ignore, and a user's file can't end it with 0. */
 import { join } from 'node:path'
 import test from 'ava'
-import { loadModel } from '../../src/check/io/model-file.js'
+import { loadModel, rejectUnreadBounds } from '../../src/check/io/model-file.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
 import { runCli } from '../support/cli.js'
@@ -21,8 +21,11 @@ test('a variant that ends the process, or never loads, is an error', (t) => {
 
 test('a model is refused for a misspelt field, an unread bound, or a recipe beside it', async (t) => {
   const parts = 'name: 0, processes: 0, initial: 0, actions: 0, next: 0, invariants: 0, tell: 0, show: 0'
-  const load = (source: string, bounds = {}) =>
-    loadModel({ model: temporaryFile(t, 'own.mjs', `export const model = ${source}`), bounds })
+  const load = async (source: string, bounds = {}) => {
+    const request = { model: temporaryFile(t, 'own.mjs', `export const model = ${source}`), bounds }
+    await loadModel(request)
+    await rejectUnreadBounds(request)
+  }
   await t.throwsAsync(load(`{ ${parts}, goals: [] }`), { message: /no field goals; did you mean goal\?/ })
   await t.throwsAsync(load(`{ ${parts} }`, { size: 1 }), { message: /reads no bound size/ })
   await t.throwsAsync(load(`({ size }) => ({ ${parts} })`, { sise: 1 }), { message: /reads no bound sise/ })

@@ -9,6 +9,7 @@ import type { Space } from '../model/space.js'
 import { procedureSpace } from '../systems/lists/procedure-space.js'
 import { decodeText } from '../../base/text/decode-text.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
+import { readSources } from './source-digest.js'
 import { importFile } from './source-file.js'
 
 const parts = ['name', 'processes', 'initial', 'actions', 'next', 'invariants', 'tell', 'show'] as const
@@ -25,24 +26,29 @@ export async function loadModel({ model: path, bounds }: ModelRequest): Promise<
     const found = names.length === 0 ? '' : `; found exports ${names.join(', ')}`
     throw new InputError(`${path}: expected export const model, or recipe${found}`)
   }
-  const unread = new Set(Object.keys(bounds))
-  const watched = new Proxy(bounds, {
-    get(target, name: string) {
-      unread.delete(name)
-      return target[name]
-    },
-  })
   const made: unknown =
-    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(watched) : value
+    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(bounds) : value
   for (const part of parts)
     if (typeof made !== 'object' || made === null || !(part in made))
       throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
   rejectMisspelt(made as object, ['goal', 'mayEnd'], `${path}: the model`)
-  // A model may also read a bound later, in a step.
-  const words = decodeText(readFileSync(path), path).split(/[^\w$]+/)
-  const unused = [...unread].find((name) => typeof value !== 'function' || !words.includes(name))
-  if (unused !== undefined) throw new InputError(`${path}: the model reads no bound ${unused}`)
   return made as Model<unknown, unknown>
+}
+
+/** Refuses a bound that a model of one's own ignores. Only a new check does: a stored counterexample may have such a bound. */
+export async function rejectUnreadBounds({ model: path, bounds }: ModelRequest): Promise<void> {
+  if (!isModelFile(path) || isProcedureFile(path)) return
+  const { model } = await importFile(path, 'model')
+  if (model === undefined) return
+  const read = new Set<string | symbol>()
+  if (typeof model === 'function') {
+    model(new Proxy(bounds, { get: (all, name) => read.add(name) && Reflect.get(all, name) }))
+    // A model may also read a bound later, in a step.
+    for (const text of readSources([path]).values())
+      for (const word of text?.split(/[^\w$]+/) ?? []) read.add(word)
+  }
+  const unread = Object.keys(bounds).find((name) => !read.has(name))
+  if (unread !== undefined) throw new InputError(`${path}: the model reads no bound ${unread}`)
 }
 
 /** Undefined unless the request is for a recipe of one's own. Throws an {@link InputError} for an invalid file. */

@@ -6,7 +6,7 @@ import { varied } from '../../../spec/variants/variant.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
 import { engine, type Engine } from '../../check/io/engine.js'
-import { loadRecipeMachine } from '../../check/io/model-file.js'
+import { loadRecipeMachine, rejectUnreadBounds } from '../../check/io/model-file.js'
 import { findSlips } from '../../check/io/variant-slips.js'
 import { changedMachines, type ModelOption, runs } from '../../check/model/model-options.js'
 import { findIgnoredKeys, formatIgnoredKey } from '../../check/variants/ignored-keys.js'
@@ -50,6 +50,7 @@ export async function checkWith(
   const written = new Set<string>()
   const run = async (plan: CheckPlan, by = on): Promise<CheckedPlan> => {
     await warnOfKeys(on, plan, output)
+    await rejectUnreadBounds(plan.requests[0]!)
     const shown = new ShownRuns(by, plan, written, output)
     const { verdict, missing, ...checked } = await checkPlan(by, plan, shown, output, signal)
     warnOfSlips(plan, checked, output)
