@@ -149,7 +149,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     const history = world.histories[process]!
     if (!isUp(view)) {
       const events = [{ process, event: { type: 'START' as const, history } }]
-      add({ type: 'start', process }, started(process, world), events, 'ELECTION-23')
+      add({ type: 'start', process }, started(process, withoutRole(process, world)), events, 'ELECTION-23')
       return steps.map((start) => ({ ...start, isRepair: true }))
     }
     world.channels.forEach((row, from) => {
@@ -159,18 +159,31 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       const event = { type: 'NOTIFICATION' as const, from: sids[from]!, ...notification }
       add({ type: 'deliver', from, process }, { ...world, channels }, [{ process, event }], 'ELECTION-75')
     })
-    add({ type: 'crash', process }, world, [{ process, event: { type: 'CRASH' } }], 'ELECTION-25', {
-      isFault: true,
-    })
+    add(
+      { type: 'crash', process },
+      withoutRole(process, world),
+      [{ process, event: { type: 'CRASH' } }],
+      'ELECTION-25',
+      {
+        isFault: true,
+      },
+    )
     if (!isLooking(view)) {
       // The server returns to the election: with a cause (`look`), or by a spurious timeout (`lapse`), which is a fault.
       const type = hasCause(process, views) ? 'look' : 'lapse'
       const event = { type: 'LOOK', history } as const
-      add({ type, process }, world, [{ process, event }], 'ELECTION-24', { isFault: type === 'lapse' })
+      add({ type, process }, withoutRole(process, world), [{ process, event }], 'ELECTION-24', {
+        isFault: type === 'lapse',
+      })
     }
     if (leads(view) && isFollowed(sids[process]!, views)) {
       const { after, events } = established(process, world, views)
       add({ type: 'establish', process }, after, events, 'ELECTION-58')
+    }
+    const leader = isLooking(view) ? undefined : processOf.get(view.vote!.leader)
+    if (leader !== undefined && awaitsSynchronization(process, leader, world, views)) {
+      const { after, events } = synchronize([process], world.histories[leader]!, world)
+      add({ type: 'synchronize', process }, after, events, 'ELECTION-58')
     }
     return steps
   }
@@ -179,15 +192,32 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   function established(process: number, world: ElectionWorld, views: readonly ElectionView[]) {
     const members = followersOf(sids[process]!, views).map((sid) => processOf.get(sid)!)
     const peerEpoch = Math.max(...world.histories.map((history) => history.peerEpoch)) + 1
+    const next = { ...world, established: world.established + 1 }
+    return synchronize(members, { zxid: world.histories[process]!.zxid, peerEpoch }, next)
+  }
+
+  /** Whether a follower or an observer has settled on an established leader, and doesn't have that leader's epoch in this role. */
+  function awaitsSynchronization(
+    process: number,
+    leader: number,
+    { synchronized, histories }: ElectionWorld,
+    views: readonly ElectionView[],
+  ): boolean {
+    if (!leads(views[leader]!) || synchronized?.[leader] !== true) return false
+    const [own, offered] = [histories[process]!.peerEpoch, histories[leader]!.peerEpoch]
+    // A learner refuses an earlier epoch than its own.
+    return own < offered || (own === offered && !synchronized[process])
+  }
+
+  /** Some servers store their leader's history, and learn its epoch. */
+  function synchronize(members: readonly number[], history: History, world: ElectionWorld) {
     const after: ElectionWorld = {
       ...world,
-      established: world.established + 1,
-      histories: world.histories.map((history, at) =>
-        members.includes(at) ? { zxid: world.histories[process]!.zxid, peerEpoch } : history,
-      ),
+      synchronized: sids.map((_, at) => members.includes(at) || world.synchronized?.[at] === true),
+      histories: world.histories.map((own, at) => (members.includes(at) ? history : own)),
     }
-    const events = members.map((at) => ({ process: at, event: { type: 'ESTABLISHED' as const, peerEpoch } }))
-    return { after, events }
+    const event = { type: 'ESTABLISHED' as const, peerEpoch: history.peerEpoch }
+    return { after, events: members.map((process) => ({ process, event })) }
   }
 
   return {
@@ -236,6 +266,14 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       sids.some((sid, at) => leads(views[at]!) && isFollowed(sid, views) && isFollowedByAll(sid, views)),
     hasCause,
   }
+}
+
+/** The world after a server has left its role, so that it must be synchronized again. */
+function withoutRole(process: number, world: ElectionWorld): ElectionWorld {
+  const { synchronized } = world
+  return synchronized?.[process] === true
+    ? { ...world, synchronized: synchronized.with(process, false) }
+    : world
 }
 
 /** ELECTION-88: a notification that no transition handles is a violation. */

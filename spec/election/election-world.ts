@@ -5,6 +5,8 @@ import type { History, Notification } from './election-types.js'
 export interface ElectionWorld {
   /** How many leaders have established an epoch so far. */
   readonly established: number
+  /** The processes that are synchronized in their present role, with the epoch of `histories`. Absent until a leader is established. */
+  readonly synchronized?: readonly boolean[]
   /** Each server's current epoch and last zxid. */
   readonly histories: readonly History[]
   /** `channels[from][to]`, oldest first. */

@@ -5,7 +5,10 @@
  * its leader or quorum is gone. With `lapse`, it does so after a spurious timeout.
  */
 export type ElectionWorldAction =
-  | { readonly type: 'start' | 'crash' | 'look' | 'lapse' | 'establish'; readonly process: number }
+  | {
+      readonly type: 'start' | 'crash' | 'look' | 'lapse' | 'establish' | 'synchronize'
+      readonly process: number
+    }
   | { readonly type: 'deliver'; readonly from: number; readonly process: number }
 
 /** Describes a step in one line. `names` has the servers' names by index. */
@@ -24,5 +27,7 @@ export function formatAction(action: ElectionWorldAction, names: readonly string
       return `${name} loses touch with a leader that leads`
     case 'establish':
       return `the epoch of ${name} is established`
+    case 'synchronize':
+      return `${name} is synchronized with its established leader`
   }
 }

@@ -54,18 +54,6 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
     /** Whether a server would look again but has no rounds left: a limit of the bounds, not of the protocol. */
     isCutOff: (views: readonly ElectionView[]): boolean =>
       views.some(({ round }, process) => round >= rounds && network.hasCause(process, views)),
-    /** Whether a late follower's vote lacks its leader's epoch. Only a further epoch synchronizes it here, and the bounds allow none. */
-    isLeftBehind: ({ left, histories }: BoundedElectionWorld, views: readonly ElectionView[]): boolean =>
-      left.epochs === 0 &&
-      views.some((view, process) => {
-        const leader = network.servers.findIndex(({ sid }) => sid === view.vote?.leader)
-        if (leader === -1 || isLooking(view) || !network.servers[process]!.isVoter) return false
-        const { peerEpoch } = histories[leader]!
-        // A follower that has the epoch on disk is late too if it has settled again since.
-        const mayBeLate =
-          histories[process]!.peerEpoch < peerEpoch || left.crashes < crashes || view.round > 1
-        return mayBeLate && view.vote!.peerEpoch < peerEpoch
-      }),
     /** Whether a quorum is up, so that the other servers may stay down. */
     endures: (views: readonly ElectionView[]): boolean =>
       isQuorumOfAll(

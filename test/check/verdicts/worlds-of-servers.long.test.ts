@@ -2,6 +2,7 @@
 // runner: computes, alone
 import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'
 import type { ElectionContext, ElectionEvent } from '../../../spec/election/election-types.js'
+import { updateEpoch } from '../../../spec/election/election-actions.js'
 import { hasQuorum } from '../../../spec/election/election-guards.js'
 import { supportersOfProposal } from '../../../spec/election/tally.js'
 import { named } from '../../../spec/notation/named.js'
@@ -55,6 +56,25 @@ const cases: readonly Case[] = [
     model: 'election',
     bounds: { servers: 2, observers: 1, rounds: 2, crashes: 0, lapses: 0, epochs: 1 },
     machines: { election: patch({ states: { following: { on: { ESTABLISHED: { actions: [] } } } } }) },
+    verdict: 'violated',
+    rule: 'ELECTION-87',
+  },
+  {
+    change: 'a follower takes the new epoch only in its first round',
+    why: 'a newcomer finds no quorum of equal votes, although the follower is synchronized',
+    model: 'election',
+    bounds: { servers: 2, observers: 1, rounds: 2, crashes: 0, lapses: 0, epochs: 1 },
+    machines: {
+      election: provide({
+        actions: {
+          updateEpoch: votes.does<'ESTABLISHED'>((context, event) =>
+            context.round > 1 && context.vote?.leader !== context.server.sid
+              ? {}
+              : updateEpoch(context, event),
+          ),
+        },
+      }),
+    },
     verdict: 'violated',
     rule: 'ELECTION-87',
   },

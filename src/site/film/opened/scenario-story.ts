@@ -80,6 +80,7 @@ const causes: Readonly<Record<string, (sid: number, led: boolean) => string>> = 
       : `Server ${sid} can't reach its leader, and looks for one again.`,
   lapse: (sid) => `Server ${sid} loses its leader, which still leads, and looks for one again.`,
   establish: (sid) => `A quorum has accepted the new epoch, and server ${sid} names it in its vote.`,
+  synchronize: (sid) => `Server ${sid} is synchronized with its leader, and names that epoch in its vote.`,
 }
 
 /** Seconds between two steps. */
