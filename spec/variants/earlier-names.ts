@@ -1,6 +1,7 @@
 /** Backward compatibility for variants (users' patches of the spec's machines) that use the old name of a state or an action. */
 import { type AnyStateMachine, createMachine, StateMachine } from 'xstate'
 import { aliasEarlierStates, earlierPermissionStates } from '../acl/earlier-states.js'
+import { noteAmbiguity } from './ambiguous-names.js'
 
 type Change = (machine: AnyStateMachine) => AnyStateMachine
 type Fields = Readonly<Record<string, unknown>>
@@ -37,6 +38,10 @@ export type EarlierState<Name> = Name extends keyof EarlierStates ? EarlierState
 export function acceptEarlierActions(spec: AnyStateMachine, changed: AnyStateMachine): AnyStateMachine {
   const { actions } = changed.implementations
   const isReplaced = (name: string) => name in actions && actions[name] !== spec.implementations.actions[name]
+  if (spec.id === 'leader' && isReplaced('refuse') && !isReplaced('refuseNewerMembers'))
+    noteAmbiguity(
+      'machine leader: the replacement of refuse gets only ACKEPOCH; also provide refuseNewerMembers, which refuses FOLLOWERINFO and OBSERVERINFO (BROADCAST-68)',
+    )
   const replaced = Object.entries(renamedActions[spec.id] ?? {})
     .filter(([earlier, today]) => isReplaced(earlier) && !isReplaced(today))
     .map(([earlier, today]) => [today, actions[earlier]] as const)

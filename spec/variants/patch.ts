@@ -3,6 +3,7 @@
  * that exist.
  */
 import { createMachine, type AnyStateMachine, type AnyStateNode } from 'xstate'
+import { noteAmbiguity } from './ambiguous-names.js'
 import { acceptEarlierStates, translateStates } from './earlier-names.js'
 import type { MachineAddition, MachinePatch, StateAddition, StatePatch } from './state-patch.js'
 import { type Change, VariantError } from './variant.js'
@@ -97,8 +98,10 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
 const optionalRules: readonly unknown[] = [
   'SESSION-72',
   'ELECTION-77',
+  'BROADCAST-66',
   'BROADCAST-68',
   'RECONFIGURATION-47',
+  'WIRE-80',
   'CLIENT-85',
   'LOCK-16',
   'SEMAPHORE-17',
@@ -162,8 +165,13 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
     before.length === 2 &&
     isInserted(before[0]!) &&
     given.every(([key]) => key === '#1' || !key.startsWith('#'))
-  )
+  ) {
+    if (given.some(([key]) => key === '#1'))
+      noteAmbiguity(
+        `machine ${machine.id}: in ${at}, '#1' alone changes the usual transition (BROADCAST-21); write '#2' for that one, or { '#1': …, '#2': {} } for a promoted observer's (RECONFIGURATION-47)`,
+      )
     return [before[0], ...transitionList(patchedTransitions(machine, at, before[1], change))]
+  }
   if (given.every(([key]) => key.startsWith('#'))) {
     const made: (Fields | null)[] = [...before]
     for (const [turn, value] of given) {

@@ -2,6 +2,7 @@
 // runner: computes
 import test from 'ava'
 import type { AnyStateMachine } from 'xstate'
+import { followerMachine } from '../../spec/broadcast/follower-machine.js'
 import type { LeaderContext, LeaderEvent } from '../../spec/broadcast/leader-context.js'
 import { leaderMachine } from '../../spec/broadcast/leader-machine.js'
 import { electionMachine } from '../../spec/election/election-machine.js'
@@ -9,6 +10,7 @@ import { type ServerContext, type ServerEvent, serverMachine } from '../../spec/
 import { named } from '../../spec/notation/named.js'
 import { lockMachine } from '../../spec/recipes/lock/lock-machine.js'
 import { queueMachine } from '../../spec/recipes/queue/queue-machine.js'
+import { serviceMachineOver } from '../../spec/service/service-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { add, patch } from '../../spec/variants/patch.js'
 import { provide } from '../../spec/variants/provide.js'
@@ -50,6 +52,16 @@ test('any other transition to a removed state is refused', (t) => {
 test('a variant can add an event that has only optional transitions', (t) => {
   const machine = add({ states: { putting: { on: { REFUSED: 'idle' } } } })(queueMachine)
   t.deepEqual(targetsOf(machine, 'putting', 'REFUSED'), ['idle', 'withdrawing'])
+})
+
+test('a variant can add DISK_ERROR to an elected follower, and throttle to the service', (t) => {
+  const follower = add({ states: { elected: { on: { DISK_ERROR: 'discovery' } } } })(followerMachine)
+  t.deepEqual(targetsOf(follower, 'elected', 'DISK_ERROR'), ['discovery', 'left'])
+  t.notThrows(() =>
+    add({ states: { servers: { states: { running: { on: { throttle: {} } } } } } })(
+      serviceMachineOver({} as never, {} as never),
+    ),
+  )
 })
 
 const patchDiscovery = (states: Record<string, StatePatch | null>) =>

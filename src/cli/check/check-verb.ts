@@ -2,6 +2,7 @@
 import { Console } from 'node:console'
 import { join } from 'node:path'
 import type { AnyStateMachine } from 'xstate'
+import { findAmbiguities } from '../../../spec/variants/ambiguous-names.js'
 import { varied } from '../../../spec/variants/variant.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
@@ -136,7 +137,7 @@ function warnOfSlips({ requests, variant }: CheckPlan, { checked }: CheckedPlan,
 const warningsOf = ({ root }: AnyStateMachine): readonly string[] =>
   findIgnoredKeys(root).map(formatIgnoredKey)
 
-/** Warns of keys without an effect in a variant's machines, or in a recipe of one's own. */
+/** Warns of ambiguous names and of keys without an effect, in a variant's machines, or in a recipe of one's own. */
 async function warnOfKeys(on: Engine, { requests, variant }: CheckPlan, { aside }: Output): Promise<void> {
   const request = requests[0]!
   const recipe = (await on.optionsOfFile(request.model)) && (await loadRecipeMachine(request))
@@ -144,6 +145,9 @@ async function warnOfKeys(on: Engine, { requests, variant }: CheckPlan, { aside 
     ? warningsOf(recipe)
     : specMachines
         .filter(({ id }) => variant?.machines[id] !== undefined)
-        .flatMap((machine) => warningsOf(varied(machine, variant)))
+        .flatMap((machine) => [
+          ...findAmbiguities(() => varied(machine, variant)),
+          ...warningsOf(varied(machine, variant)),
+        ])
   for (const warning of warnings) aside.write(`warning: ${request.variant ?? request.model}: ${warning}\n`)
 }
