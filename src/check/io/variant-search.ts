@@ -11,7 +11,7 @@
  * | `near` | where the variant differs | many walks, and their states |
  * | `wide` | everywhere | short guided walks, and random ones |
  * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
- * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near` |
+ * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near`; the states of every small corner |
  *
  * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`). In a corner that shows
  * nothing new of the change, the search is lean: of the costly walks, the last four passes take only what the corner `needs`.
@@ -60,7 +60,7 @@ export interface SearchOptions {
   readonly signal: AbortSignal
   /** Only walks in the corners, since another model's search tests the same change. */
   readonly isBrief?: boolean
-  /** Also explores the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
+  /** Also walks the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
   readonly isThorough?: boolean
   /** What the other models' runs have exercised. */
   readonly elsewhere?: readonly CoverageSummary[]
@@ -297,10 +297,15 @@ export class VariantSearch {
 
   private rest(): readonly Task[] {
     const searchesEverywhere = this.options.isThorough === true || this.hasUnexercisedPart()
-    return this.thorough(
-      true,
-      this.rankCorners().filter(({ bounds }) => searchesEverywhere || this.differs(bounds)),
-    )
+    const corners = this.rankCorners()
+    return [
+      ...this.thorough(
+        true,
+        corners.filter(({ bounds }) => searchesEverywhere || this.differs(bounds)),
+      ),
+      // Walks that saw no difference prove nothing: a change may show only at the third occurrence of a step.
+      ...corners.filter(({ isSmall }) => isSmall).map(({ bounds }) => this.states(bounds)),
+    ]
   }
 
   private brief(pass: Pass): readonly Task[] {

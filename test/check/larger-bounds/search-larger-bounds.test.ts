@@ -102,12 +102,11 @@ async function search(
 const isCorner = (bounds: Bounds) =>
   cornersAround(usual, ensemble).some((corner) => isDeepStrictEqual(corner.bounds, bounds))
 
-test('only corners in which the variant differs are explored', async (t) => {
+test('every small corner is explored, first those in which the variant differs', async (t) => {
   const { asked, ahead } = await search(({ transactions }) => Number(transactions) > 5)
-  t.deepEqual(
-    asked.filter(({ bounds }) => isCorner(bounds)).map(({ bounds }) => bounds['transactions']),
-    [9],
-  )
+  const explored = asked.filter(({ bounds }) => isCorner(bounds))
+  t.is(explored[0]?.bounds['transactions'], 9)
+  t.is(explored.length, cornersAround(usual, ensemble).filter(({ isSmall }) => isSmall).length)
   t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
   t.like(ahead.corners.at(-1), { differs: false, states: 0, walks: 100 })
 })
@@ -121,9 +120,9 @@ test('a corner that shows nothing new of a change gets only the costly walks tha
   t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, small.length)
 })
 
-test('a thorough search also explores the corners without a difference', async (t) => {
+test('a thorough search also takes many walks in the corners without a difference', async (t) => {
   const { ahead } = await search(({ transactions }) => Number(transactions) > 5, { isThorough: true })
-  t.true(ahead.corners.some(({ differs, states }) => !differs && states > 0))
+  t.true(ahead.corners.some(({ differs, walks }) => !differs && walks === 600))
 })
 
 test('a variant that differs nowhere gets every small corner, and long guided walks', async (t) => {
