@@ -6,17 +6,19 @@ import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Engine } from '../../check/io/engine.js'
 import { oneThread } from '../../check/io/prober.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
-import { changedMachines, ownChecks, runs } from '../../check/model/model-options.js'
+import { changedMachines, ownChecks } from '../../check/model/model-options.js'
 import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
 import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
+import { findUnmixedMachines, findUnmixedTransition } from '../../check/upgrade/unmixed-parts.js'
 import {
   adviseOn,
   type FindObjection,
   formatHarm,
   type MixedRun,
   type UpgradeAdvice,
+  withUnmixed,
 } from '../../check/upgrade/upgrade-advice.js'
 import { planTrials, smallTrials, withBounds } from '../../check/upgrade/upgrade-trials.js'
 import type { Output } from '../terminal/output.js'
@@ -61,9 +63,13 @@ export async function sampleUpgrade(
       small,
       await on.runCheck(small, { ...oneThread, states: smallStates }, () => {}, signal),
     )
-    if (advice.verdict === 'violated') break
+    if (advice.verdict === 'violated') return advice
   }
-  return advice
+  const unmixed = findUnmixedMachines(
+    variant,
+    on.models.filter(({ name }) => name === request.model),
+  )
+  return unmixed === undefined ? advice : { verdict: 'not known', says: unmixed }
 }
 
 function describeSample(small: ModelRequest, result: CheckResult): UpgradeAdvice {
@@ -93,15 +99,13 @@ export async function checkUpgrade(
   const variant = plan.variant!
   const requests = mixableIn(plan, on)
   const models = on.models.filter(({ name }) => requests.some(({ model }) => model === name))
-  const unmixed = changedMachines(variant).filter((id) => !models.some((model) => runs(model, id)))
+  const unmixed = findUnmixedMachines(variant, models)
   const open = (says: string, verdict: Verdict = 'unfinished'): CheckedUpgrade => ({
     verdict,
     advice: { verdict: 'not known', says },
   })
-  const unjudged = open(
-    `no model of this check mixes versions of ${unmixed.join(', ') || 'a changed machine'}`,
-  )
-  if (requests.length === 0 || changedMachines(variant).length === 0) return unjudged
+  if (requests.length === 0 || changedMachines(variant).length === 0)
+    return open(unmixed ?? 'no model of this check mixes versions of a changed machine')
 
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)
@@ -112,14 +116,25 @@ export async function checkUpgrade(
 
   async function decide(): Promise<CheckedUpgrade> {
     const { result } = decisive
-    if (result.verdict === 'violated')
-      return { verdict: 'violated', advice: await adviseOn(decisive, trials, variant, find) }
+    const findUnmixed = () =>
+      unmixed ??
+      findUnmixedTransition(
+        variant,
+        done.map((run) => run.result.covered),
+      )
+    if (result.verdict === 'violated') {
+      const advice = await adviseOn(decisive, trials, variant, find)
+      // A stop of all servers mixes no transitions, but another machine may read the old disks.
+      const missing = advice.verdict === 'stop all servers' ? unmixed : findUnmixed()
+      return { verdict: 'violated', advice: withUnmixed(advice, decisive, missing) }
+    }
     if (result.verdict === 'not exercised')
       return open('the variant differs from the spec in no explored mix', result.verdict)
     if (result.verdict !== 'holds') return open(formatHarm(result), result.verdict)
     const restarts = trials.some(({ request }) => request.bounds['crashes'])
     const says = `every mix holds within these bounds${restarts ? ', also after a rollback' : ', in which no server restarts'}`
-    return unmixed.length > 0 ? unjudged : { verdict: 'holds', advice: { verdict: 'any order', says } }
+    const missing = findUnmixed()
+    return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says } }
   }
 
   const checked = await decide()

@@ -7,7 +7,7 @@ import { record } from '../../../spec/election/election-actions.js'
 import type { ElectionContext, ElectionEvent } from '../../../spec/election/election-types.js'
 import { named } from '../../../spec/notation/named.js'
 import { add, newPacket, provide } from '../../../spec/variants/index.js'
-import type { Variant } from '../../../spec/variants/variant.js'
+import { chain, type Variant } from '../../../spec/variants/variant.js'
 
 const follows = named<follower.FollowerContext, follower.FollowerEvent>()
 const leads = named<LeaderContext, LeaderEvent>()
@@ -81,6 +81,7 @@ export const changes = {
   hintOfObservers: change(hinting('ackNewLeader', follower.isObserver), {
     bounds: { ...bounds, servers: 1, observers: 1, symmetry: false },
   }),
+  hintNeverSent: change({ leader: chain(writesMark, knowsHint) }),
   hintBeforeSync: change({
     follower: knowsHint,
     leader: provide({

@@ -147,6 +147,24 @@ test.serial('a machine that no model mixes, and a run that ends early, prove not
   t.deepEqual([unmixed.code, early.code], [3, 3])
 })
 
+const newWrite =
+  "requests: { touch: { kind: 'write', samples: [{ path: '/a' }], evaluate: (tree, { path }, { run }) => run(tree, { op: 'delete', path, version: -1 }) } }"
+
+test.serial('no order is named beside a part that was never mixed', async (t) => {
+  const request = await run(
+    fileOf(t, 'hintOfObservers', `from: { ...changes.local, ${newWrite} }`),
+    '--upgrade',
+    ...calm,
+  )
+  t.regex(
+    request.text,
+    /upgrade: not known: no model of this check mixes versions of tree, service, and in some mix/,
+  )
+  const transition = await run(fileOf(t, 'hintNeverSent'), '--upgrade', ...calm)
+  t.regex(transition.text, /upgrade: not known: no mix of this check reaches .*leader: HINT/)
+  t.deepEqual([request.code, transition.code], [1, 3])
+})
+
 test.serial('an old version must be a variant', async (t) => {
   await t.throwsAsync(run(fileOf(t, 'local', "from: 'release-1'")), {
     message: /from: variant must be an object/,
