@@ -2,7 +2,7 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
-import type { ModelRequest } from '../model/counterexample.js'
+import type { ModelRequest, Violation } from '../model/counterexample.js'
 import { formatOrder, type Order, type Rollout } from './rollout.js'
 import { distinctTrials, type Trial, withBounds, withoutFailover } from './upgrade-trials.js'
 
@@ -31,11 +31,32 @@ export type FindObjection = (trials: readonly Trial[], rollout: Rollout) => Prom
 
 export const formatAdvice = ({ verdict, says }: UpgradeAdvice): string => `${verdict}: ${says}`
 
-export function formatHarm({ violations: [first], inSpec }: CheckResult): string {
-  // The election's goal can only describe the whole state.
-  if (first?.violation.rule === 'ELECTION-87') return 'the servers never all agree on a leader (ELECTION-87)'
-  if (first !== undefined) return `${first.violation.found} (${first.violation.rule})`
-  return inSpec ? 'the unchanged spec violates a rule at these bounds' : 'a run has ended early'
+/** `ensemble with servers 2, epochs 1`. Bounds that are off, and those that exclude no behaviour, are left out. */
+export function formatPlace({ model, bounds }: ModelRequest): string {
+  const shown = Object.entries(bounds).filter(
+    ([name, value]) => value && !['upgrade', 'symmetry'].includes(name),
+  )
+  return `${model} with ${shown.map(([name, value]) => (value === true ? name : `${name} ${value}`)).join(', ')}`
+}
+
+/** A clause with the violated rule and the bounds. */
+export function formatHarm({ request, result }: Pick<MixedRun, 'request' | 'result'>): string {
+  const [first] = result.violations
+  const place = formatPlace(request)
+  if (first !== undefined)
+    return `${describeViolation(first.violation)} (${first.violation.rule} in ${place})`
+  return `${result.inSpec ? 'the unchanged spec violates a rule' : 'a run has ended early'} (${place})`
+}
+
+/** Longer findings list the values of a state, which the counterexample shows anyway. */
+const maxFinding = 130
+
+function describeViolation({ kind, name, found }: Violation): string {
+  if (kind === 'deadlock') return 'no server can take a step'
+  const isPlain = found.length <= maxFinding && !/[;{\n]/.test(found)
+  if (kind === 'goal') return isPlain ? found : `the goal "${name}" becomes unreachable`
+  if (kind === 'error') return isPlain ? `a step throws "${found}"` : 'a step throws an error'
+  return `the rule "${name}" is violated${isPlain ? `: ${found}` : ''}`
 }
 
 /** Withdraws advice that permits an upgrade, if a part of the change was never mixed. @param unmixed names that part */
@@ -46,7 +67,7 @@ export function withUnmixed(
 ): UpgradeAdvice {
   if (unmixed === undefined || advice.verdict === 'no safe way' || advice.verdict === 'not known')
     return advice
-  return { verdict: 'not known', says: `${unmixed}, and in some mix, ${formatHarm(broken.result)}` }
+  return { verdict: 'not known', says: `${unmixed}, and in some mix, ${formatHarm(broken)}` }
 }
 
 const isOpen = (run: MixedRun | undefined): boolean => run?.result.violations.length === 0
@@ -58,11 +79,11 @@ export async function adviseOn(
   variant: Variant,
   find: FindObjection,
 ): Promise<UpgradeAdvice> {
-  const harm = formatHarm(broken.result)
+  const harm = formatHarm(broken)
   for (const version of variant.from ? (['new', 'old'] as const) : (['new'] as const)) {
     const alone = await find([broken.trial], version)
     if (alone !== undefined)
-      return { verdict: 'not known', says: `with ${version} servers alone, ${formatHarm(alone.result)}` }
+      return { verdict: 'not known', says: `with ${version} servers alone, ${formatHarm(alone)}` }
   }
   const trials = distinctTrials([broken.trial, ...all])
   const forward = await find(trials, 'forward')
@@ -71,7 +92,7 @@ export async function adviseOn(
   if (isOpen(forward))
     return {
       verdict: 'not known',
-      says: `in some mix, ${harm}. Without rollbacks, ${formatHarm(forward.result)}`,
+      says: `in some mix, ${harm}, and without rollbacks ${formatHarm(forward)}`,
     }
   return adviseOnOrder(forward, trials, variant, find)
 }
@@ -82,11 +103,11 @@ async function adviseOnOrder(
   variant: Variant,
   find: FindObjection,
 ): Promise<UpgradeAdvice> {
-  const harm = formatHarm(broken.result)
+  const harm = formatHarm(broken)
   const { servers, observers } = broken.request.bounds
   const only = (order: Order, limit = ''): UpgradeAdvice => ({
     verdict: 'one order',
-    says: `upgrade ${formatOrder(order)}, and don't roll back. Otherwise ${harm}${limit}`,
+    says: `upgrade ${formatOrder(order)}, and don't roll back, or else ${harm}${limit}`,
   })
   const sids =
     variant.bounds['symmetry'] === false ? Array.from({ length: Number(servers) }, (_, at) => at + 1) : []
@@ -100,7 +121,7 @@ async function adviseOnOrder(
     withoutFailover(trial).some(
       ({ request }) => keyOfBounds(request.bounds) === keyOfBounds(trial.request.bounds),
     )
-  if (order && trials.every(isCalm)) return only(order, `. These bounds have no failover, which ${failover}`)
+  if (order && trials.every(isCalm)) return only(order, `; these bounds have no failover, which ${failover}`)
 
   // The election keeps nothing on disk. Elsewhere the stop takes the place of crashes and partitions.
   const restarts = trials
@@ -113,11 +134,10 @@ async function adviseOnOrder(
   if (offline === undefined) return { verdict: 'stop all servers', says: mixed }
   const alone = await find([offline.trial], 'new')
   if (alone !== undefined)
-    return { verdict: 'not known', says: `${mixed}. With new servers alone, ${formatHarm(alone.result)}` }
-  return {
-    verdict: isOpen(offline) ? 'not known' : 'no safe way',
-    says: `${mixed}. After a stop of all servers, ${formatHarm(offline.result)}`,
-  }
+    return { verdict: 'not known', says: `${mixed}, and with new servers alone ${formatHarm(alone)}` }
+  return isOpen(offline)
+    ? { verdict: 'not known', says: `${mixed}, and after a stop of all servers ${formatHarm(offline)}` }
+    : { verdict: 'no safe way', says: `even after a stop of all servers, ${formatHarm(offline)}` }
 }
 
 /** The order that holds while one server leads, if the opposite one doesn't. */

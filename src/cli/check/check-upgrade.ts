@@ -16,6 +16,7 @@ import {
   adviseOn,
   type FindObjection,
   formatHarm,
+  formatPlace,
   type MixedRun,
   type UpgradeAdvice,
   withUnmixed,
@@ -75,7 +76,10 @@ export async function sampleUpgrade(
 function describeSample(small: ModelRequest, result: CheckResult): UpgradeAdvice {
   const where = `${small.bounds['servers']} servers of old and new versions`
   if (result.violations.length > 0)
-    return { verdict: 'violated', says: `with ${where}, ${formatHarm(result)}. --upgrade shows the steps` }
+    return {
+      verdict: 'violated',
+      says: `with ${where}, ${formatHarm({ request: small, result })}; --upgrade shows the steps`,
+    }
   const seen = `no ${result.verdict === 'not exercised' ? 'difference' : 'violation'} in ${result.exhausted ? 'all' : 'the first'} ${amount(result.distinct)} states`
   return {
     verdict: result.verdict === 'holds' ? 'holds' : 'not known',
@@ -130,9 +134,12 @@ export async function checkUpgrade(
     }
     if (result.verdict === 'not exercised')
       return open('the variant differs from the spec in no explored mix', result.verdict)
-    if (result.verdict !== 'holds') return open(formatHarm(result), result.verdict)
+    if (result.verdict !== 'holds') return open(formatHarm(decisive), result.verdict)
+    const largest = everyMix
+      .filter((run) => run.result.verdict === 'holds')
+      .reduce((a, b) => (b.result.distinct > a.result.distinct ? b : a))
     const restarts = trials.some(({ request }) => request.bounds['crashes'])
-    const says = `every mix holds within these bounds${restarts ? ', also after a rollback' : ', in which no server restarts'}`
+    const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}`
     const missing = findUnmixed()
     return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says } }
   }

@@ -54,7 +54,11 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
   ],
   ['hintOfObservers', 1, /upgrade: one order: upgrade the observers last/],
   ['oldCantStart', 1, /gets the old version.*upgrade: no rollback/],
-  ['newCantStart', 1, /upgrade: no safe way/],
+  [
+    'newCantStart',
+    1,
+    /upgrade: no safe way: [^.]*"a server that stopped can start"[^.]*\(BROADCAST-80 in ensemble with servers 2, [^.]*$/,
+  ],
   ['oldIsBroken', 1, /upgrade: not known: with old servers alone/],
 ]
 
@@ -120,7 +124,10 @@ test.serial('a default check names a violation of mixed servers, and keeps its e
 
 test.serial('two orders of votes elect no leader, and neither is blamed for the other', async (t) => {
   const { text } = await run(exampleFile('leader-priority'), '--upgrade', '--servers', '2')
-  t.regex(text, /not judged ELECTION-49, ELECTION-83 .*upgrade: stop all servers: .*ELECTION-87/)
+  t.regex(
+    text,
+    /not judged ELECTION-49, ELECTION-83 .*upgrade: stop all servers: [^;.]*\(ELECTION-87 in election with servers 2[^;.]*$/,
+  )
 })
 
 test.serial('a follower that settles after the last epoch of the bounds accuses nobody', async (t) => {
