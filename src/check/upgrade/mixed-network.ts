@@ -6,6 +6,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { inParts, type Steps } from '../model/in-parts.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
+import { withAcceptedWrites } from './accepted-writes.js'
 import { mixedGoal, mixedInvariants, rulesOfOneOrder } from './mixed-checks.js'
 import {
   formatMix,
@@ -68,7 +69,7 @@ export function mixedNetwork(
         )}; ${cameTo(locals, world)}`,
     }),
   }
-  return mixed as unknown as AnyNetwork
+  return withAcceptedWrites(mixed) as unknown as AnyNetwork
 }
 
 function serversOf(

@@ -70,7 +70,8 @@ export function planTrials(
     )
   const main = requests[0]!
   const restart = raise(smallRequest(main, variant), forRestart[main.model]!)
-  const explored = [...smallTrials(main, variant).map(({ request }) => request), restart].map((request) =>
+  const small = smallTrials(main, variant).map(({ request }) => request)
+  const explored = [...small, raise(small[0]!, { forwarded: 1 }), restart].map((request) =>
     keeping(main, request),
   )
   const cheap = explored.filter(({ bounds }) => Number(bounds['servers']) <= 2)
@@ -79,6 +80,7 @@ export function planTrials(
       ...forRestart[request.model],
       crashes: 2,
       transactions: 2,
+      forwarded: 1,
       observers: 1,
       ...(namesServers(variant) ? {} : { servers: 3 }),
     }

@@ -47,6 +47,23 @@ const writesMark = provide({
 })
 const refusesMark = provide({ guards: { isConsistent: leads.when(({ disk }) => !('isMarked' in disk)) } })
 
+/** A learner forwards writes in a new packet. */
+const forwarding = {
+  follower: provide({
+    actions: {
+      forwardRequest: follows.does<'CLIENT'>((each, { request }) =>
+        send(each, each.leader, newPacket({ type: 'WRITE2', request })),
+      ),
+    },
+  }),
+  leader: add({
+    states: { broadcast: { on: { WRITE2: { actions: 'propose', meta: { rule: 'BROADCAST-51' } } } } },
+  }),
+}
+const closesAtWrite = add({
+  states: { broadcast: { on: { WRITE2: { actions: 'closeLearners', meta: { rule: 'BROADCAST-67' } } } } },
+})
+
 export const changes = {
   local: change({ leader: writesMark }),
   localVote: change({
@@ -82,6 +99,9 @@ export const changes = {
     bounds: { ...bounds, servers: 1, observers: 1, symmetry: false },
   }),
   hintNeverSent: change({ leader: chain(writesMark, knowsHint) }),
+  writeIgnored: change(forwarding),
+  writeRefused: change(forwarding, { from: change({ leader: closesAtWrite }) }),
+  writeKnown: change(forwarding, { from: change({ leader: forwarding.leader }) }),
   hintBeforeSync: change({
     follower: knowsHint,
     leader: provide({

@@ -52,6 +52,14 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
     1,
     /upgrade: stop all servers: upgrading the leader last .*doesn't know HINT from server 2, and exits/,
   ],
+  [
+    'writeIgnored',
+    1,
+    /upgrade: one order: upgrade the leader first.*accepts write \d, which never completes/,
+    ...calm,
+  ],
+  ['writeRefused', 1, /upgrade: one order: upgrade the leader first.*instead of proposing write/, ...calm],
+  ['writeKnown', 0, /upgrade: any order/, ...calm],
   ['hintOfObservers', 1, /upgrade: one order: upgrade the observers last/],
   ['oldCantStart', 1, /gets the old version.*upgrade: no rollback/],
   [
