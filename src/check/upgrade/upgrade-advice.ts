@@ -126,7 +126,7 @@ async function adviseOnOrder(
   // The election keeps nothing on disk. Elsewhere the stop takes the place of crashes and partitions.
   const restarts = trials
     .filter(({ request }) => request.model === broken.request.model && request.model !== 'election')
-    .map(({ request, isWalk }) => ({ request: withBounds(request, { crashes: 0, partitions: 0 }), isWalk }))
+    .map((trial) => ({ ...trial, request: withBounds(trial.request, { crashes: 0, partitions: 0 }) }))
   const offline = await find(distinctTrials(restarts), 'offline')
   const mixed = order
     ? `upgrading ${formatOrder(order)} holds without faults, but a failover ${failover}, and then ${harm}`

@@ -1,13 +1,18 @@
-/** Chooses the runs of `zoospec check --upgrade`: the variant's own, and those that a restart or a third server needs. */
+/** Chooses the runs of `zoospec check --upgrade`: the variant's own, those that a restart or a third server needs, and the corners. */
 import type { Variant } from '../../../spec/variants/variant.js'
+import { cornersAround } from '../larger-bounds/corners.js'
+import { featuresToAdd } from '../larger-bounds/demanded-bounds.js'
 import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest } from '../model/counterexample.js'
+import type { ModelOption } from '../model/model-options.js'
 
 /** A run without its bound `upgrade`. */
 export interface Trial {
   readonly request: ModelRequest
   /** Whether the bounds are so large that it takes only random walks. */
   readonly isWalk: boolean
+  /** Whether only its first states are explored. */
+  readonly isCorner?: boolean
 }
 
 /** The least bounds in which a server that has served restarts, and a leader is elected again. */
@@ -19,6 +24,8 @@ const forRestart: Readonly<Record<string, Bounds>> = {
   reconfiguration: { crashes: 1, epochs: 1 },
   answers: { crashes: 1, epochs: 1 },
 }
+
+const noFaults = { crashes: 0, partitions: 0, silences: 0, errors: 0, handovers: 0 }
 
 /** Whether a variant is written for certain servers, so that their number must stay. */
 const namesServers = ({ quorums, from, bounds }: Variant): boolean =>
@@ -51,23 +58,27 @@ export function smallTrials(request: ModelRequest, variant: Variant): readonly T
   return distinctTrials([...withoutFailover(small), small])
 }
 
-/** The cheapest come first. @param requests the main model's, then the others' @param flagged bounds that the user has set */
+/** Another request with the bounds of `own` that the user has set by flags. */
+const withFlagged = (own: ModelRequest, other: ModelRequest, flagged: readonly string[]): ModelRequest =>
+  withBounds(other, Object.fromEntries(Object.entries(own.bounds).filter(([name]) => flagged.includes(name))))
+
+const raise = (request: ModelRequest, min: Bounds): ModelRequest =>
+  withBounds(
+    request,
+    Object.fromEntries(Object.entries(min).filter(([name, value]) => value > request.bounds[name]!)),
+  )
+
+/**
+ * The cheapest come first, and the corners last.
+ * @param requests the main model's, then the others' @param flagged bounds that the user has set
+ */
 export function planTrials(
   requests: readonly ModelRequest[],
+  models: readonly ModelOption[],
   variant: Variant,
-  flagged: readonly string[],
-  hasWalks: boolean,
+  { flagged, hasWalks }: { readonly flagged: readonly string[]; readonly hasWalks: boolean },
 ): readonly Trial[] {
-  const keeping = (own: ModelRequest, other: ModelRequest) =>
-    withBounds(
-      other,
-      Object.fromEntries(Object.entries(own.bounds).filter(([name]) => flagged.includes(name))),
-    )
-  const raise = (request: ModelRequest, min: Bounds) =>
-    withBounds(
-      request,
-      Object.fromEntries(Object.entries(min).filter(([name, value]) => value > request.bounds[name]!)),
-    )
+  const keeping = (own: ModelRequest, other: ModelRequest) => withFlagged(own, other, flagged)
   const main = requests[0]!
   const restart = raise(smallRequest(main, variant), forRestart[main.model]!)
   const small = smallTrials(main, variant).map(({ request }) => request)
@@ -90,7 +101,40 @@ export function planTrials(
     ...cheap.map((request) => ({ request, isWalk: false })),
     ...(hasWalks ? walked : []).map((request) => ({ request, isWalk: true })),
     ...[...explored, ...requests].map((request) => ({ request, isWalk: false })),
+    ...(hasWalks ? requests : []).flatMap((request, at) =>
+      cornerTrials(
+        request,
+        walked[at]!,
+        models.find(({ name }) => name === request.model)!,
+        namesServers(variant) ? [...flagged, 'servers'] : flagged,
+      ),
+    ),
   ])
+}
+
+/** Walks in each corner and with each feature that is off, then the states of the small corners. @param walked the bounds that get the features */
+function cornerTrials(
+  own: ModelRequest,
+  walked: ModelRequest,
+  model: ModelOption,
+  fixed: readonly string[],
+): readonly Trial[] {
+  const at = (bounds: Bounds) => withBounds(withFlagged(own, { ...own, bounds }, fixed), { symmetry: false })
+  const corners = cornersAround(own.bounds, model).map(({ bounds, isSmall }) => ({
+    request: at(bounds),
+    isSmall,
+  }))
+  // A user who has ruled out crashes asks about an upgrade without a failover.
+  const isWanted = (bounds: Bounds) =>
+    walked.bounds['crashes'] !== 0 ||
+    Object.keys(noFaults).every((name) => bounds[name] === walked.bounds[name])
+  const features = featuresToAdd(walked.bounds, model).filter(isWanted).map(at)
+  return [
+    ...[...corners.map(({ request }) => request), ...features].map((request) => ({ request, isWalk: true })),
+    ...corners
+      .filter(({ isSmall }) => isSmall)
+      .map(({ request }) => ({ request, isWalk: false, isCorner: true })),
+  ]
 }
 
 /** Drops the trials that repeat an earlier one. */
@@ -102,20 +146,9 @@ export function distinctTrials(trials: readonly Trial[]): readonly Trial[] {
 }
 
 /** The same run with one leader and no fault. Empty for a model that can't fix its leader. */
-export function withoutFailover({ request, isWalk }: Trial): readonly Trial[] {
+export function withoutFailover(trial: Trial): readonly Trial[] {
+  const { request } = trial
   if (request.model !== 'ensemble' && request.model !== 'answers') return []
   const epochs = request.model === 'ensemble' ? 1 : 0
-  return [
-    {
-      isWalk,
-      request: withBounds(request, {
-        epochs,
-        crashes: 0,
-        partitions: 0,
-        silences: 0,
-        errors: 0,
-        handovers: 0,
-      }),
-    },
-  ]
+  return [{ ...trial, request: withBounds(request, { epochs, ...noFaults }) }]
 }

@@ -28,6 +28,7 @@ import type { ShownRuns } from './shown-runs.js'
 
 /** The limit of a default check's run, which adds only seconds. */
 const smallStates = 50_000
+const corner = { ...oneThread, states: 100_000 }
 const walks = { ...oneThread, walk: true, states: 12_000 }
 
 const assumes =
@@ -113,7 +114,7 @@ export async function checkUpgrade(
 
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)
-  const trials = planTrials(requests, variant, plan.upgrade!.flagged, plan.upgrade!.hasWalks)
+  const trials = planTrials(requests, models, variant, plan.upgrade!)
   const broken = await find(trials, true)
   const everyMix = [...done]
   const decisive = broken ?? everyMix.find(({ result }) => result.verdict === 'holds') ?? everyMix[0]!
@@ -169,18 +170,27 @@ function objectionFinder(
   return async (trials, rollout) => {
     for (const trial of trials) {
       const request = withRollout(trial.request, rollout)
-      const result = await on.runCheck(
+      const ran = await on.runCheck(
         request,
-        trial.isWalk ? walks : options,
+        trial.isWalk ? walks : trial.isCorner ? corner : options,
         (progress) => line.show(request.model, progress),
         signal,
       )
       line.clear()
+      const isAtLimit =
+        trial.isCorner &&
+        ran.verdict === 'unfinished' &&
+        !ran.inSpec &&
+        !signal.aborted &&
+        ran.distinct >= corner.states
+      const result: CheckResult = isAtLimit ? { ...ran, verdict: 'found nothing' } : ran
       done.push({ trial, request, result })
       const bounds = formatBounds(
         Object.fromEntries(Object.entries(trial.request.bounds).filter(([, value]) => value)),
       )
-      const effort = trial.isWalk ? 'random walks' : `${amount(result.distinct)} states`
+      const effort = trial.isWalk
+        ? 'random walks'
+        : `${isAtLimit ? 'the first ' : ''}${amount(result.distinct)} states`
       if (!json)
         output.write(
           `${rollout === true ? 'every mix' : rollout}: ${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${effort}\n`,

@@ -102,6 +102,19 @@ export const changes = {
   writeIgnored: change(forwarding),
   writeRefused: change(forwarding, { from: change({ leader: closesAtWrite }) }),
   writeKnown: change(forwarding, { from: change({ leader: forwarding.leader }) }),
+  hintUnderLoad: change({
+    follower: knowsHint,
+    leader: provide({
+      actions: {
+        sendSynchronization: leads.does<'SYNCHRONIZED'>((each, event) =>
+          leader.sendSynchronization(
+            each.database.txns.length > 3 ? send(each, event.to, hint) : each,
+            event,
+          ),
+        ),
+      },
+    }),
+  }),
   hintBeforeSync: change({
     follower: knowsHint,
     leader: provide({

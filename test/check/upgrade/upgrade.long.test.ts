@@ -180,6 +180,16 @@ test.serial('no order is named beside a part that was never mixed', async (t) =>
   t.deepEqual([request.code, transition.code], [1, 3])
 })
 
+test.serial('a mistake that needs four writes is found in a corner', async (t) => {
+  const output = kept()
+  const args = ['--variant', fileOf(t, 'hintUnderLoad'), '--upgrade', '--workers', '1', '--servers', '2']
+  const stop = new AbortController()
+  // The search for an order would repeat all corners.
+  const write = (text: string) => (text.includes('every mix: violated') && stop.abort(), output.write(text))
+  await checkWith(engine, args, { ...output, write }, stop.signal)
+  t.regex(output.text(), /every mix: violated in ensemble, .*transactions [4-9]/)
+})
+
 test.serial('an old version must be a variant', async (t) => {
   await t.throwsAsync(run(fileOf(t, 'local', "from: 'release-1'")), {
     message: /from: variant must be an object/,
