@@ -7,6 +7,7 @@ import type { ModelRequest } from '../model/counterexample.js'
 import { inParts, type Steps } from '../model/in-parts.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
 import { withAcceptedWrites } from './accepted-writes.js'
+import { withDroppedFields } from './dropped-fields.js'
 import { mixedGoal, mixedInvariants, rulesOfOneOrder } from './mixed-checks.js'
 import {
   formatMix,
@@ -42,7 +43,10 @@ export function mixedNetwork(
       version,
     )
   const replaces = [...(variant?.replaces ?? []), ...(variant?.from?.replaces ?? [])]
-  const versions = { old: buildFor(variant?.from), changed: buildFor(variant && { ...variant, replaces }) }
+  const versions = {
+    old: withDroppedFields(buildFor(variant?.from), variant?.from !== undefined),
+    changed: buildFor(variant && { ...variant, replaces }),
+  }
   const { processes: names, stages, cameTo } = versions.changed
   const setup = {
     rollout: parseRollout(upgrade),

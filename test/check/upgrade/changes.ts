@@ -64,6 +64,37 @@ const closesAtWrite = add({
   states: { broadcast: { on: { WRITE2: { actions: 'closeLearners', meta: { rule: 'BROADCAST-67' } } } } },
 })
 
+/** A leader stamps each transaction. */
+const stamps = provide({
+  actions: {
+    propose: leads.does<'CLIENT' | 'REQUEST'>((before, write) => {
+      const each = leader.propose(before, write)
+      const txn = { ...each.toLog.at(-1)!, stamp: true }
+      return {
+        ...each,
+        toLog: [...before.toLog, txn],
+        outstanding: [...before.outstanding, { ...each.outstanding.at(-1)!, txn }],
+        sends: each.sends.map((sent) => ({ ...sent, packet: { ...sent.packet, txn } })),
+      }
+    }),
+  },
+})
+const readsStamp = provide({
+  guards: {
+    isNextProposal: follows.when<'PROPOSAL'>(
+      (each, packet) => Reflect.get(packet.txn, 'stamp') !== false && follower.isNextProposal(each, packet),
+    ),
+  },
+})
+
+/** The same change beside different old versions. */
+export const stamped = {
+  besideSpec: change({ leader: stamps }),
+  besideOther: change({ leader: stamps }, { from: change({ leader: knowsHint }) }),
+  besideWriter: change({ leader: stamps }, { from: change({ leader: stamps }) }),
+  besideReader: change({ leader: stamps }, { from: change({ follower: readsStamp }) }),
+}
+
 export const changes = {
   local: change({ leader: writesMark }),
   localVote: change({

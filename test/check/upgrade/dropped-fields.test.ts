@@ -1,0 +1,50 @@
+/** In a mix, an old server keeps only those fields of transactions and votes that its version knows. */
+import test from 'ava'
+import { record } from '../../../spec/election/election-actions.js'
+import type { ElectionContext, ElectionEvent } from '../../../spec/election/election-types.js'
+import { named } from '../../../spec/notation/named.js'
+import { provide } from '../../../spec/variants/index.js'
+import type { Variant } from '../../../spec/variants/variant.js'
+import { Random } from '../../../src/base/random/random.js'
+import { defaultsOf } from '../../../src/check/model/model-options.js'
+import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { stamped } from './changes.js'
+
+/** The versions of the servers that hold a stamp at some point of seeded walks, after they have started. */
+function findHolders(model: string, variant: Variant): readonly string[] {
+  const system = systemNamed(model)!
+  const bounds = { ...defaultsOf(system), servers: 2, crashes: 0, upgrade: true }
+  const { plain } = system.make(bounds, variant)
+  const random = new Random(1)
+  const holders = new Set<string>()
+  for (let walk = 0; walk < 60; walk++) {
+    let state = plain.initial()[0]
+    for (let step = 0; step < 60 && plain.actions(state).length > 0; step++) {
+      state = plain.next(state, random.pick(plain.actions(state)))
+      const { locals } = state as { readonly locals: readonly { readonly isNew: boolean }[] }
+      if (locals[0]!.isNew === locals[1]!.isNew) break
+      for (const local of locals)
+        if (JSON.stringify(local).includes('"stamp"')) holders.add(local.isNew ? 'new' : 'old')
+    }
+  }
+  return [...holders].sort()
+}
+
+test('an old server drops a new field of a transaction', (t) => {
+  t.deepEqual(findHolders('ensemble', stamped.besideSpec), ['new'])
+  t.deepEqual(findHolders('ensemble', stamped.besideOther), ['new'])
+})
+
+test('an old version keeps a field that it sends or reads', (t) => {
+  t.deepEqual(findHolders('ensemble', stamped.besideWriter), ['new', 'old'])
+  t.deepEqual(findHolders('ensemble', stamped.besideReader), ['new', 'old'])
+})
+
+test('an old server drops a new field of a vote', (t) => {
+  const stamping = named<ElectionContext, ElectionEvent>().does<'NOTIFICATION'>((each, heard) => ({
+    ...record(each, heard),
+    vote: { ...each.vote!, stamp: true },
+  }))
+  const machines = { election: provide({ actions: { record: stamping } }) }
+  t.deepEqual(findHolders('election', { ...stamped.besideSpec, machines }), ['new'])
+})
