@@ -59,17 +59,6 @@ function describeViolation({ kind, name, found }: Violation): string {
   return `the rule "${name}" is violated${isPlain ? `: ${found}` : ''}`
 }
 
-/** Withdraws advice that permits an upgrade, if a part of the change was never mixed. @param unmixed names that part */
-export function withUnmixed(
-  advice: UpgradeAdvice,
-  broken: MixedRun,
-  unmixed: string | undefined,
-): UpgradeAdvice {
-  if (unmixed === undefined || advice.verdict === 'no safe way' || advice.verdict === 'not known')
-    return advice
-  return { verdict: 'not known', says: `${unmixed}, and in some mix, ${formatHarm(broken)}` }
-}
-
 const isOpen = (run: MixedRun | undefined): boolean => run?.result.violations.length === 0
 
 /** @param broken the run in which some mix has a violation */

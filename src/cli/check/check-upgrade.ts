@@ -19,7 +19,6 @@ import {
   formatPlace,
   type MixedRun,
   type UpgradeAdvice,
-  withUnmixed,
 } from '../../check/upgrade/upgrade-advice.js'
 import { planTrials, smallTrials, withBounds } from '../../check/upgrade/upgrade-trials.js'
 import type { Output } from '../terminal/output.js'
@@ -128,10 +127,12 @@ export async function checkUpgrade(
         done.map((run) => run.result.covered),
       )
     if (result.verdict === 'violated') {
+      const withdraw = (part: string) => open(`${part}, and in some mix, ${formatHarm(decisive)}`, 'violated')
+      // Even after a stop of all servers, an unmixed machine may fail on the old disks.
+      if (unmixed !== undefined) return withdraw(unmixed)
       const advice = await adviseOn(decisive, trials, variant, find)
-      // A stop of all servers mixes no transitions, but another machine may read the old disks.
-      const missing = advice.verdict === 'stop all servers' ? unmixed : findUnmixed()
-      return { verdict: 'violated', advice: withUnmixed(advice, decisive, missing) }
+      const missing = ['one order', 'no rollback'].includes(advice.verdict) ? findUnmixed() : undefined
+      return missing ? withdraw(missing) : { verdict: 'violated', advice }
     }
     if (result.verdict === 'not exercised')
       return open('the variant differs from the spec in no explored mix', result.verdict)
