@@ -138,7 +138,7 @@ export async function checkUpgrade(
       return open('the variant differs from the spec in no explored mix', result.verdict)
     if (result.verdict !== 'holds') return open(formatHarm(decisive), result.verdict)
     const largest = everyMix
-      .filter((run) => run.result.verdict === 'holds')
+      .filter((run) => run.result.verdict === 'holds' && run.request.model === decisive.request.model)
       .reduce((a, b) => (b.result.distinct > a.result.distinct ? b : a))
     const restarts = trials.some(({ request }) => request.bounds['crashes'])
     const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}`
