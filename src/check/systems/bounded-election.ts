@@ -54,6 +54,18 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
     /** Whether a server would look again but has no rounds left: a limit of the bounds, not of the protocol. */
     isCutOff: (views: readonly ElectionView[]): boolean =>
       views.some(({ round }, process) => round >= rounds && network.hasCause(process, views)),
+    /** Whether a leader would replace an old vote for it by establishing its epoch, but the bounds have no epoch left. */
+    lacksEpoch: (
+      { left, histories, synchronized }: BoundedElectionWorld,
+      views: readonly ElectionView[],
+    ): boolean =>
+      left.epochs === 0 &&
+      views.some((view) => {
+        const leader = network.servers.findIndex(({ sid }) => sid === view.vote?.leader)
+        if (leader === -1 || isLooking(view) || views[leader]!.value !== 'leading' || synchronized?.[leader])
+          return false
+        return view.vote!.peerEpoch < histories[leader]!.peerEpoch
+      }),
     /** Whether a quorum is up, so that the other servers may stay down. */
     endures: (views: readonly ElectionView[]): boolean =>
       isQuorumOfAll(
