@@ -70,10 +70,22 @@ test('WIRE-87: a leader loses its role with its quorum, and learners with their 
   t.notThrows(() => [3, 1, 2].forEach((sid) => lose(sid)))
 })
 
+test('RECONFIGURATION-55: a leader may have an earlier list only with the same votes, in place of an overridden one', (t) => {
+  const [earlier, last] = [0x100000001n, 0x200000001n]
+  const lead = (sids: number[], overridden: bigint, hasStaticLists = true) => {
+    const oracle = Object.assign(new ActiveMembers(configure(last, [1, 2, 3].map(voter))), { hasStaticLists })
+    return () => oracle.leads(1n, { active: configure(earlier, sids.map(voter)), overridden })
+  }
+  t.notThrows(lead([1, 2, 3], last))
+  for (const wrong of [lead([1, 2], last), lead([1, 2, 3], earlier), lead([1, 2, 3], last, false)])
+    t.throws(wrong, { message: /leads with the configuration/ })
+})
+
 test('WIRE-87: a change of members ends only the roles that it changes, and only once', (t) => {
   const change = (...lines: string[]) => {
     const made = oracles({ type: 'reconfigure', voters: [], observers: [], moved: [] })
-    made.active.leads(3n, (made.kept.active = configure(1n, lines)))
+    made.kept.active = configure(1n, lines)
+    made.active.leads(3n, made.kept)
     return made
   }
   const demoted = [memberLine(1, 'observer'), voter(2), voter(3)]

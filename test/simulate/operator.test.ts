@@ -151,6 +151,14 @@ test.serial(
 )
 
 test.serial(
+  'RECONFIGURATION-55: a server that has kept its list under a static leader leads with it',
+  async (t) => {
+    const schedule = readSchedule(readFileSync('test/simulate/kept-list-leads.json', 'utf8'))
+    t.is((await runSchedule(schedule)).violation, undefined)
+  },
+)
+
+test.serial(
   'RECONFIGURATION-56: a drawn operator leaves one ensemble, with all acknowledged writes',
   async (t) => {
     t.timeout(60_000 * (seeds + 1))

@@ -358,7 +358,7 @@ export class SimulatedEnsemble {
       if (!this.member(Number(sid)).reconfigEnabled) this.order.epochsWithoutReconfig.add(epoch)
       this.liveness?.elected(this.member(Number(sid)))
       this.commits.leads(sid, epoch, data)
-      if (this.administrator !== undefined) this.active.leads(sid, this.member(Number(sid)).kept.active)
+      if (this.administrator !== undefined) this.active.leads(sid, this.member(Number(sid)).kept)
       this.disks.leads(sid, epoch, this.commits.last)
     })
   }

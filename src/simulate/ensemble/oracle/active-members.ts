@@ -69,11 +69,16 @@ export class ActiveMembers {
   }
 
   /** A leader is established, and with it the last configuration that it has seen (RECONFIGURATION-42). */
-  leads(sid: bigint, active: EnsembleConfig): void {
+  leads(
+    sid: bigint,
+    { active, overridden = 0n }: { readonly active: EnsembleConfig; readonly overridden?: Zxid },
+  ): void {
     this.before = undefined
     const [found, known] = [reconfigOf(active), reconfigOf(this.active)]
-    // A static list has no place in the chain, so its votes alone must be right.
-    const isSame = found === known || (found === 0n && this.hasStaticLists)
+    // A static list has no place in the chain, so its votes alone must be right. So must those of a list that a server
+    // has kept under a static leader, in place of the last reconfig (RECONFIGURATION-55).
+    const isOutsideChain = found === 0n || (found < known && overridden >= known)
+    const isSame = found === known || (isOutsideChain && this.hasStaticLists)
     if (isSame ? !hasSameVotes(active, this.active) : found < known)
       throw new Violation(
         'RECONFIGURATION-81',
