@@ -159,6 +159,14 @@ test.serial(
 )
 
 test.serial(
+  'RECONFIGURATION-52: a sole voter may refuse the list that it advised before a reconfig',
+  async (t) => {
+    const schedule = readSchedule(readFileSync('test/simulate/outdated-advice.json', 'utf8'))
+    t.is((await runSchedule(schedule)).violation, undefined)
+  },
+)
+
+test.serial(
   'RECONFIGURATION-56: a drawn operator leaves one ensemble, with all acknowledged writes',
   async (t) => {
     t.timeout(60_000 * (seeds + 1))

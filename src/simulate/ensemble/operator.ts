@@ -41,8 +41,8 @@ export class Operator {
   private readonly planned = new Map<SimulatedMember, ListEdit>()
   /** The lists for which the operator would rather override than write another list. */
   private readonly insisted = new WeakSet<EnsembleConfig>()
-  /** The lists that a refusal has advised. */
-  private readonly advised = new WeakSet<EnsembleConfig>()
+  /** The lines of the refusal that has advised a list. A later reconfig outdates that advice. */
+  private readonly advised = new WeakMap<EnsembleConfig, string>()
   private readonly chosen = new Map<SimulatedMember, EnsembleConfig>()
   /** The servers that are starting with a stored reconfig, and without an override. */
   private readonly hadReconfig = new Set<SimulatedMember>()
@@ -97,7 +97,7 @@ export class Operator {
     if (
       lines === undefined ||
       zooCfg.isMaintained ||
-      this.advised.has(zooCfg.active) ||
+      this.advised.get(zooCfg.active) === lines ||
       isChosen(member.disk)
     )
       throw new Violation(
@@ -113,7 +113,7 @@ export class Operator {
     const found = readConfigText(lines.replaceAll(' ', '\n'), 'the refusal')
     zooCfg.write(withOwnLine(sid, found))
     zooCfg.hasKey ||= !found.members.has(sid)
-    this.advised.add(zooCfg.active)
+    this.advised.set(zooCfg.active, lines)
   }
 
   /**
