@@ -37,7 +37,8 @@ export async function loadModel({ model: path, bounds }: ModelRequest): Promise<
 
 /** Refuses a bound that a model of one's own ignores. Only a new check does: a stored counterexample may have such a bound. */
 export async function rejectUnreadBounds({ model: path, bounds }: ModelRequest): Promise<void> {
-  if (!isModelFile(path) || isProcedureFile(path)) return
+  // The run itself reports a missing file.
+  if (!isModelFile(path) || isProcedureFile(path) || !existsSync(path)) return
   const { model } = await importFile(path, 'model')
   if (model === undefined) return
   const read = new Set<string | symbol>()
