@@ -25,9 +25,7 @@ export const syntax = defineSyntax({
       formats,
       { default: 'svg' },
     ),
-    only: flag.single(
-      flag.text('NAME', 'draw one machine or poster, such as spec-session or poster-session'),
-    ),
+    only: flag.text('NAME', 'draw one machine or poster, such as spec-session or poster-session'),
   },
 })
 

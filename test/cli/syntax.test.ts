@@ -59,13 +59,15 @@ test('the help has the declared ranges and defaults', (t) => {
   t.regex(formatHelp(syntax), /^ {2}--form FORM +text, unless hex$/m)
 })
 
-test('a repeated flag that says what to check adds up, or is refused', (t) => {
+test('a second file to check is refused, lists add up, and otherwise the last value counts', (t) => {
   const flags = {
-    variant: flag.inputFile('FILE', 'a change'),
+    variant: flag.checkedFile('FILE', 'a change'),
+    model: flag.inputFile('NAME', 'a model'),
     faults: flag.adding(flag.text('NAMES', 'faults')),
   }
   const read = (line: string) => parseArguments({ usage: '', about: '', flags }, line.split(' ')).flags
   t.like(read('--faults a,b --variant x --faults c --variant x'), { variant: 'x', faults: 'a,b,c' })
+  t.like(read('--model a --model b'), { model: 'b' })
   t.throws(() => read('--variant x --variant y'), {
     instanceOf: UsageError,
     message: '--variant is given twice, as "x" and "y"; expected one, and a run for each',

@@ -31,10 +31,7 @@ export function custom<Value>(label: string, about: string, read: Reader<Value>)
 }
 
 export const text = (label: string, about: string) => custom(label, about, (given) => given)
-export const inputFile = (label: string, about: string) => ({
-  ...single(text(label, about)),
-  isInput: true as const,
-})
+export const inputFile = (label: string, about: string) => ({ ...text(label, about), isInput: true as const })
 export const outputFile = (about: string) => custom('FILE', about, checkWritable)
 export const outputFolder = (about: string) => custom('DIR', about, checkWritableFolder)
 
@@ -44,15 +41,15 @@ export function required<Value>(flag: Flag<Value | undefined>, missing: string):
 
 export const formerly = <Value>(alias: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, alias })
 
-/** A flag that says what to check. If the last text counted, the run would pass without checking the first. */
-export function single<Value>(flag: Flag<Value>): Flag<Value> {
+/** The file that a verdict is about. If the last of two counted, the run would pass without checking the first. */
+export function checkedFile(label: string, about: string) {
   const combine = (earlier: string, given: string, name: string) => {
     if (earlier === given) return given
     throw new UsageError(
       `${name} is given twice, as "${earlier}" and "${given}"; expected one, and a run for each`,
     )
   }
-  return { ...flag, combine }
+  return { ...inputFile(label, about), combine }
 }
 
 /** A flag with a list that commas separate. Repeated, its lists add up. */

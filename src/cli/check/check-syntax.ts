@@ -10,7 +10,7 @@ import { adviseFlag, boundFlags, formatModelHelp } from './model-flags.js'
 
 const own = {
   model: flag.inputFile('NAME', 'one model, a file with your own, or a procedure, FILE.txt (default: all)'),
-  variant: flag.inputFile('FILE', 'check a protocol change, or each in a folder, at its bounds and beyond'),
+  variant: flag.checkedFile('FILE', 'check a protocol change, or each in a folder, at its bounds and beyond'),
   bounds: flag.adding(flag.text('LIST', 'bounds for a model of your own: name=value,name=value')),
   walk: flag.toggle('take random walks instead: may find a violation, proves nothing'),
   guided: flag.toggle('with --walk: continue from the rarest state so far, to reach deep histories'),

@@ -21,13 +21,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ),
       "conform peer needs --launch 'COMMAND', which starts your server",
     ),
-    level: flag.single(
-      flag.choice(
-        peerLevels.join('|'),
-        'run only the cases of one level; implement a member in this order',
-        peerLevels,
-        { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
-      ),
+    level: flag.choice(
+      peerLevels.join('|'),
+      'run only the cases of one level; implement a member in this order',
+      peerLevels,
+      { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
     ),
     only: flag.repeated(
       'TEXT',
@@ -59,7 +57,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'start an ensemble of N of your servers, and replay known failure scenarios on it',
       { max: 7 },
     ),
-    scenario: flag.inputFile(
+    scenario: flag.checkedFile(
       'FILE',
       'with --real: a counterexample of zoospec check --out (default: all of docs/findings/ for N servers)',
     ),

@@ -44,9 +44,9 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     ),
     class: flag.choice('essential', 'fail only for what applications rely on', ['essential']),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
-    except: flag.single(flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name')),
-    case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
-    variant: flag.inputFile(
+    except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
+    case: flag.checkedFile('FILE', 'run your own cases, or one copied from a report'),
+    variant: flag.checkedFile(
       'FILE',
       'expect the answers of this variant of the spec; its new requests are not sent',
     ),
@@ -73,9 +73,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       max: 9999,
     }),
     seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
-    compare: flag.single(
-      flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
-    ),
+    compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
     'reply-timeout': flag.formerly(
       'patience',
       flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
@@ -87,11 +85,9 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     destructive: flag.toggle(
       'also run cases that may stop the server, or change znodes that are not their own',
     ),
-    launch: flag.single(
-      flag.text(
-        'COMMAND',
-        'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
-      ),
+    launch: flag.text(
+      'COMMAND',
+      'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
     ),
     // Cases name servers by one digit.
     servers: flag.whole('N', 'with --launch: start an ensemble of N servers', { max: 9, default: 1 }),

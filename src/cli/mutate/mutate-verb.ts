@@ -25,10 +25,11 @@ checker detects. Mutations are negated or missing guards, missing or swapped act
 Each mutant that survives needs a reason in src/check/mutate/survivors.ts.
 Exit codes: 0: every mutant is killed or has a reason; 1: a survivor has no reason, or a reason is out of date; 3: stopped early.`,
   flags: {
-    machine: flag.single(
-      flag.text('ID', 'only mutants of this machine (default: the machines of election and broadcast)'),
+    machine: flag.text(
+      'ID',
+      'only mutants of this machine (default: the machines of election and broadcast)',
     ),
-    only: flag.single(flag.text('TEXT', 'only mutants whose id or rule contains TEXT')),
+    only: flag.text('TEXT', 'only mutants whose id or rule contains TEXT'),
     list: flag.toggle('list the mutants without checking them'),
     ...partFlags,
     json: flag.toggle('print JSON'),

@@ -32,11 +32,9 @@ Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, 
     missing: 'zoospec postmortem needs the servers’ folders, an archive, or their addresses',
   },
   flags: {
-    path: flag.single(
-      flag.text(
-        'PATH',
-        'print the history of one znode instead: who changed it, when, and which servers have it',
-      ),
+    path: flag.text(
+      'PATH',
+      'print the history of one znode instead: who changed it, when, and which servers have it',
     ),
     log: flag.repeated(
       '[ID=]FILE',

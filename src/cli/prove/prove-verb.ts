@@ -28,7 +28,7 @@ Without --variant, it also proves the protocol with changing members, for any nu
 That the machines follow this protocol is checked within bounds, by zoospec check --proof.
 Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   flags: {
-    variant: flag.inputFile(
+    variant: flag.checkedFile(
       'FILE',
       "prove the abstract protocol with the changes in a variant's field proof",
     ),

@@ -32,7 +32,7 @@ With --on-servers, zoospec's servers execute the steps on a simulated network, c
 their step. Exit codes: 0: all rules hold; 1: one is violated.`,
   positional: { min: 1, max: 2, missing: 'zoospec replay needs a FILE' },
   flags: {
-    variant: flag.inputFile(
+    variant: flag.checkedFile(
       'FILE',
       'replay on this variant; none: on the unchanged spec (default: the variant named in FILE)',
     ),

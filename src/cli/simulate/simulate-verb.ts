@@ -65,7 +65,7 @@ export const syntax = defineSyntax({
       ),
     ),
     proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
-    schedule: flag.inputFile('FILE', 'replay the schedule of an earlier run'),
+    schedule: flag.checkedFile('FILE', 'replay the schedule of an earlier run'),
     out: flag.outputFile('write the schedule of a failing run to FILE (default simulation-SEED.json)'),
     'no-shrink': flag.toggle('do not shrink the schedule of a failing run'),
     log: flag.toggle(

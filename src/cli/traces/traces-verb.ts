@@ -31,7 +31,7 @@ The first walks cover every kind of step found near the initial state; the other
   flags: {
     ...boundFlags(systems),
     model: flag.required(flag.inputFile('NAME', 'the model to walk'), '--model NAME is missing'),
-    variant: flag.inputFile('FILE', 'walk this variant of the protocol'),
+    variant: flag.checkedFile('FILE', 'walk this variant of the protocol'),
     count: flag.whole('N', 'number of walks', { default: 100 }),
     steps: flag.whole('N', 'maximum steps of a walk', { default: 30 }),
     seed: flag.whole('N', 'seed of the random steps', { min: 0, default: 1 }),
