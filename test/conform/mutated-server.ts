@@ -17,7 +17,10 @@ export async function mutatedServer(t: ExecutionContext, mutant: Mutant, snapsho
     let text = readFileSync(file, 'utf8')
     const delays = [
       [/await fsynced\d*\(file\d*\);\s*isWhole/, `${sleep(snapshotTime)}; $&`],
-      [/for \(const file\d* of gone\d*\)\s*if \(/, `$& ${sleep(snapshotTime / 10)},`],
+      [
+        /await job\d*\.changeFile\(\(\) => disk\d*\.remove\(file\d*\)\)\)\s*removed/,
+        `${sleep(snapshotTime / 10)}, $&`,
+      ],
     ] as const
     for (const [place, delayed] of delays) {
       t.true(place.test(text), `the server's code has no ${place.source}`)
