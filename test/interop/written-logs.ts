@@ -90,6 +90,8 @@ export async function failOver(t: ExecutionContext, release: ApacheRelease): Pro
   await ensemble.kill(3)
   await untilLogged(folderOf(leader), 'GOODBYE')
   await ensemble.kill(leader)
+  // A slow first election may have timed out already, so that line alone doesn't show the failover.
+  await untilLogged(folderOf(follower), 'Exception when following the leader')
   await untilLogged(folderOf(follower), 'Notification time out')
   await ensemble.kill(follower)
   return ensemble.sids.map((sid) => readLog(folderOf(sid))).join('')
