@@ -9,6 +9,7 @@ import type { CheckResult } from '../engine/check-result.js'
 import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
 import type { ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import type { SearchBudget } from '../larger-bounds/search-budget.js'
+import { isDecided, smallStates } from '../larger-bounds/small-corners.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -26,6 +27,8 @@ export interface Probe {
   readonly guided?: boolean
   /** Whether the budget has ended the walks early. */
   readonly isCut?: boolean
+  /** Whether it belongs to the search of the small corners. */
+  readonly isSmall?: true
   readonly complete: boolean
   readonly covered: CoverageSummary
   readonly broken: Counterexample | null
@@ -38,7 +41,7 @@ export const fewWalks = 20
 /** Enough walks to see whether a variant differs. */
 export const firstWalks = 100
 /** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
-const maxStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
+const maxStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : smallStates)
 /** The state limit of a probe during shrinking, unless the original probe needed more. */
 const quickStates = 25_000
 /** With more servers, symmetry makes each state too slow for a probe. */
@@ -52,20 +55,16 @@ export function probeOf(bounds: Bounds, result: CheckResult): Probe {
 
 export const isBroken = ({ broken }: Probe): boolean => broken !== null
 
-/** The probes of a corner as one row of the report. Empty if the search ended before the corner. */
-export function summarize(bounds: Bounds, probes: readonly Probe[]): readonly ExploredCorner[] {
-  if (probes.length === 0) return []
-  const corner = {
-    bounds,
-    complete: probes.some(({ complete }) => complete),
-    states: Math.max(...probes.map(({ states }) => states)),
-    walks: Math.max(...probes.map(({ walks, guided }) => (guided ? 0 : walks))),
-    guidedSteps: Math.max(...probes.map(({ walks, guided }) => (guided ? walks * usualDepth : 0))),
-    differs: probes.some(({ covered }) => covered.exercised),
-    violates: probes.find(isBroken)?.broken?.violation.rule ?? null,
-  }
-  return [corner]
-}
+/** The probes of a corner as one row of the report. */
+export const summarize = (bounds: Bounds, probes: readonly Probe[]): ExploredCorner => ({
+  bounds,
+  complete: probes.some(({ complete }) => complete),
+  states: Math.max(0, ...probes.map(({ states }) => states)),
+  walks: Math.max(0, ...probes.map(({ walks, guided }) => (guided ? 0 : walks))),
+  guidedSteps: Math.max(0, ...probes.map(({ walks, guided }) => (guided ? walks * usualDepth : 0))),
+  differs: probes.some(({ covered }) => covered.exercised),
+  violates: probes.find(isBroken)?.broken?.violation.rule ?? null,
+})
 
 export class Prober {
   /** @param request names the variant, and has its own bounds: those that the user asked for */
@@ -90,6 +89,18 @@ export class Prober {
       if (!(error instanceof InputError)) throw error
     })
     return probeOf(bounds, result === undefined || result.verdict === 'failed' ? await run(plain) : result)
+  }
+
+  /** Explores the combinations that fit, in their order, until one has a violation. */
+  async exploreSmall(combinations: readonly Bounds[], stop: AbortSignal): Promise<readonly Probe[]> {
+    const own = { bounds: this.request.bounds, complete: true }
+    const probes: Probe[] = []
+    for (const bounds of combinations) {
+      if (stop.aborted || this.signal.aborted || probes.some(isBroken)) break
+      if (!isDecided(bounds, [own, ...probes]))
+        probes.push({ ...(await this.explore(bounds, { stop })), isSmall: true })
+    }
+    return probes
   }
 
   /** Takes the first walks of `--walk` at each bounds in turn, until one finds a violation. */

@@ -11,10 +11,10 @@
  * | `near` | where the variant differs | many walks, and their states |
  * | `wide` | everywhere | short guided walks, and random ones |
  * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
- * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near`; the states of every small corner |
+ * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near`; the first states of every shallow corner |
+ * | `small` | the small corners | all states, whatever the walks saw |
  *
- * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`). In a corner that shows
- * nothing new of the change, the search is lean: of the costly walks, the last four passes take only what the corner `needs`.
+ * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
 import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
@@ -36,6 +36,7 @@ import {
 } from '../larger-bounds/raise-bounds.js'
 import type { LargerBoundsResult, Difference } from '../larger-bounds/reached-bounds.js'
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
+import { combinationsAround, findLargest } from '../larger-bounds/small-corners.js'
 import type { Engine } from './engine.js'
 import {
   fewWalks,
@@ -51,14 +52,14 @@ import {
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
-export const passes = ['glance', 'survey', 'again', 'focus', 'near', 'wide', 'deep', 'rest'] as const
+export const passes = ['glance', 'survey', 'again', 'focus', 'near', 'wide', 'deep', 'rest', 'small'] as const
 type Pass = (typeof passes)[number]
 
 export interface SearchOptions {
   /** With more than one, two probes run at once; the result is the same. */
   readonly workers: number
   readonly signal: AbortSignal
-  /** Only walks in the corners, since another model's search tests the same change. */
+  /** Only a few walks and the small corners, since another model's search tests the same change. */
   readonly isBrief?: boolean
   /** Also walks the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
   readonly isThorough?: boolean
@@ -111,7 +112,7 @@ export class VariantSearch {
     private readonly options: SearchOptions,
   ) {
     const { request, model, result } = run
-    // A variant's own goal may need the writes or servers that a corner leaves out.
+    // A variant's own goal may need the writes or servers that these corners leave out. It gets small ones.
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
     const isUntested = hasUnexercisedPart(result.covered, this.reliedOn)
@@ -167,9 +168,8 @@ export class VariantSearch {
     if (found)
       this.options.onProbe?.(`${found.broken!.violation.rule} is violated; looking for smaller bounds`)
     const smallest = found && (await prober.fewestFlags(found))
-    const searched = probes.filter(
-      (each) => each.walks === 0 && !this.isCorner(each.bounds) && !isBroken(each),
-    )
+    const searched = probes.filter((each) => each.walks === 0 && this.isNext(each) && !isBroken(each))
+    const isFinished = found === undefined && !this.options.signal.aborted
     const ahead: LargerBoundsResult = {
       tried:
         this.budget.walkSteps === 0
@@ -178,7 +178,10 @@ export class VariantSearch {
       ranked: this.rankNext(),
       explored: searched.flatMap(({ bounds, complete }) => (complete ? [bounds] : [])),
       begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
-      corners: this.rankCorners().flatMap(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
+      corners: this.rankCorners()
+        .filter(({ bounds }) => isFinished || this.probesAt(bounds).length > 0)
+        .map(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
+      small: findLargest(probes.filter((each) => each.isSmall && !isBroken(each))),
       ...(this.budget.states === Infinity ? {} : { overBudget: this.findOverBudget() }),
       broken: smallest?.broken ?? null,
       ...(smallest === undefined ? {} : { repeat: prober.flagsFor(smallest) }),
@@ -191,7 +194,7 @@ export class VariantSearch {
         tried: [],
       }
     const differing = probes.filter(({ covered }) => covered.exercised && isExercised(covered))
-    const nearest = differing.find(({ bounds }) => !this.isCorner(bounds)) ?? differing[0]
+    const nearest = differing.find((each) => this.isNext(each)) ?? differing[0]
     if (this.budget.walkSteps === 0)
       return { ahead, ...(nearest && { exercise: { bounds: nearest.bounds }, tried: [] }) }
     if (nearest === undefined)
@@ -223,9 +226,7 @@ export class VariantSearch {
   private again(): readonly Task[] {
     return this.rankCorners()
       .filter(({ bounds }) => this.differs(bounds))
-      .map(({ bounds, needs }) =>
-        this.randomWalks(bounds, needs === 'walks' ? randomWalks.near : randomWalks.wide),
-      )
+      .map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide))
   }
 
   private focus(): readonly Task[] {
@@ -267,21 +268,13 @@ export class VariantSearch {
     const searchesEverywhere = this.hasUnexercisedPart()
     // A leader of many learners has so many states that a guided walk never gets far.
     const guided = unfinished.filter(
-      (bounds) =>
-        serversIn(bounds) <= maxServers &&
-        (searchesEverywhere || this.isCorner(bounds)) &&
-        this.isWorth('guided', bounds),
+      (bounds) => serversIn(bounds) <= maxServers && (searchesEverywhere || this.isCorner(bounds)),
     )
     const stepsAt = (bounds: Bounds) =>
       serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide
-    // Walks with all bounds raised cost as much as all others together.
-    const isCostly = (bounds: Bounds) =>
-      !this.isCorner(bounds) && !differsByOneFlag(bounds, this.run.request.bounds)
-    const walksAt = (bounds: Bounds) =>
-      isCostly(bounds) && !this.isWorth('walks', bounds) ? fewWalks : randomWalks.wide
     return [
       ...guided.map((bounds) => this.guidedWalk(bounds, stepsAt(bounds))),
-      ...unwalked.map((bounds) => this.randomWalks(bounds, walksAt(bounds))),
+      ...unwalked.map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
     ]
   }
 
@@ -289,7 +282,6 @@ export class VariantSearch {
     const searchesEverywhere = this.hasUnexercisedPart()
     return this.rankCorners()
       .filter(({ bounds, isDeep }) => isDeep && (searchesEverywhere || this.differs(bounds)))
-      .filter(({ bounds }) => this.isWorth('guided', bounds))
       .map(({ bounds }) =>
         this.guidedWalk(bounds, searchesEverywhere ? guidedSteps.unexercised : guidedSteps.deep),
       )
@@ -304,40 +296,38 @@ export class VariantSearch {
         corners.filter(({ bounds }) => searchesEverywhere || this.differs(bounds)),
       ),
       // Walks that saw no difference prove nothing: a change may show only at the third occurrence of a step.
-      ...corners.filter(({ isSmall }) => isSmall).map(({ bounds }) => this.states(bounds)),
+      ...corners.filter(({ isShallow }) => isShallow).map(({ bounds }) => this.states(bounds)),
     ]
+  }
+
+  private small(): readonly Task[] {
+    const { request, model } = this.run
+    const all = combinationsAround(request.bounds, model)
+    return [...new Set(all.map(serversIn))].map((servers) => ({
+      place: `the small corners of ${servers} servers`,
+      method: 'states',
+      run: (stop) =>
+        this.prober.exploreSmall(
+          all.filter((bounds) => serversIn(bounds) === servers),
+          stop,
+        ),
+    }))
   }
 
   private brief(pass: Pass): readonly Task[] {
     if (pass === 'glance') return this.features.map((bounds) => this.randomWalks(bounds, randomWalks.glance))
     if (pass === 'focus') return this.focus()
     if (pass === 'survey') return this.survey()
-    const known = [this.run.result.covered, ...this.reliedOn]
-    const corners = this.corners.filter(
-      ({ bounds, needs }) => needs !== undefined || this.showsMore(bounds, known),
-    )
-    return pass === 'wide' ? corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide)) : []
-  }
-
-  /** Whether costly walks are taken: always, unless the variant's own bounds have exercised all that these bounds show. */
-  private isWorth(method: 'walks' | 'guided', bounds: Bounds): boolean {
-    const { result } = this.run
-    if (this.options.isThorough || result.verdict !== 'holds' || this.hasUnexercisedPart()) return true
-    return this.cornerAt(bounds)?.needs === method || this.showsMore(bounds, [result.covered])
-  }
-
-  private showsMore(bounds: Bounds, known: readonly CoverageSummary[]): boolean {
-    return this.probesAt(bounds).some(({ covered }) => testsMoreThan(covered, known))
+    if (pass === 'small') return this.small()
+    return pass === 'wide' ? this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide)) : []
   }
 
   private thorough(withNext: boolean, corners: readonly Corner[]): readonly Task[] {
     const next: Task = { place: 'the next bounds', method: 'states', run: (stop) => this.exploreNext(stop) }
     return [
       ...(withNext ? [next] : []),
-      ...corners
-        .filter(({ bounds }) => this.isWorth('walks', bounds))
-        .map(({ bounds }) => this.randomWalks(bounds, randomWalks.near)),
-      ...corners.filter(({ isSmall }) => isSmall).map(({ bounds }) => this.states(bounds)),
+      ...corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.near)),
+      ...corners.filter(({ isShallow }) => isShallow).map(({ bounds }) => this.states(bounds)),
     ]
   }
 
@@ -360,7 +350,7 @@ export class VariantSearch {
     const { engine, run } = this
     const probes: Probe[] = []
     // As many states at all next bounds together as the run had, within limits.
-    const deadline = { states: Math.min(100_000, this.budget.states, Math.max(50_000, run.result.distinct)) }
+    const deadline = { states: Math.min(400_000, this.budget.states, Math.max(50_000, run.result.distinct)) }
     const search = searchAbove(run, this.rankNext())
     const signal = AbortSignal.any([this.options.signal, stop])
     const explored = exploreLargerBounds(engine, run.request, search, deadline, oneThread, signal)
@@ -415,12 +405,12 @@ export class VariantSearch {
     return [...this.corners.map(({ bounds }) => bounds), ...this.next]
   }
 
-  private isCorner(bounds: Bounds): boolean {
-    return this.cornerAt(bounds) !== undefined
+  private isNext({ bounds, isSmall }: Probe): boolean {
+    return !isSmall && !this.isCorner(bounds)
   }
 
-  private cornerAt(bounds: Bounds): Corner | undefined {
-    return this.corners.find((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
+  private isCorner(bounds: Bounds): boolean {
+    return this.corners.some((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
   }
 
   private probesAt(bounds: Bounds): readonly Probe[] {

@@ -5,38 +5,34 @@ import { type Bounds, isIncluded, keyOfBounds } from './raise-bounds.js'
 export interface Corner {
   /** Limits of the model, such as the number of crashes. Omitted ones keep the values of the main check. */
   readonly bounds: Bounds
-  /** Whether all states, or all up to a small depth, can be explored in seconds. Other corners get only random walks. */
-  readonly isSmall: boolean
+  /** Whether a breadth-first search gets far in seconds. Other corners get only walks. */
+  readonly isShallow: boolean
   /** Whether some of its states need several faults to reach. Such a corner gets a long guided walk. */
   readonly isDeep?: true
-  /** The costly probe that a sample bug needs here. A lean search takes no other walks. */
-  readonly needs?: 'walks' | 'guided' | 'states'
 }
 
-const small = (bounds: Bounds): Corner => ({ bounds, isSmall: true })
-const large = (bounds: Bounds): Corner => ({ bounds, isSmall: false })
+const shallow = (bounds: Bounds): Corner => ({ bounds, isShallow: true })
+const large = (bounds: Bounds): Corner => ({ bounds, isShallow: false })
 const deep = (bounds: Bounds): Corner => ({ ...large(bounds), isDeep: true })
-const needing = (needs: NonNullable<Corner['needs']>, corner: Corner): Corner => ({ ...corner, needs })
 const manyServers = [5, 6, 7]
 
 /** The corners of each model, ordered by how many of our sample bugs they find for their cost. */
 export const corners: Readonly<Record<string, readonly Corner[]>> = {
   ensemble: [
-    small({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
-    small({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
-    small({ servers: 2, epochs: 4, transactions: 0, crashes: 3 }),
-    small({ servers: 2, epochs: 3, transactions: 1, crashes: 3 }),
-    small({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
-    needing('guided', small({ servers: 2, epochs: 2, transactions: 5, crashes: 1 })),
-    needing('guided', small({ servers: 2, epochs: 3, transactions: 3, crashes: 2 })),
-    small({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
+    shallow({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
+    shallow({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
+    shallow({ servers: 2, epochs: 4, transactions: 0, crashes: 3 }),
+    shallow({ servers: 2, epochs: 3, transactions: 1, crashes: 3 }),
+    shallow({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
+    shallow({ servers: 2, epochs: 2, transactions: 5, crashes: 1 }),
+    shallow({ servers: 2, epochs: 3, transactions: 3, crashes: 2 }),
+    shallow({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
     ...manyServers.map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
-    needing('states', small({ servers: 4, epochs: 2, transactions: 0, crashes: 2 })),
-    small({ servers: 4, epochs: 1, transactions: 0, crashes: 1 }),
-    needing('walks', large({ servers: 5, epochs: 2, transactions: 0, crashes: 1 })),
-    ...[6, 7].map((servers) => large({ servers, epochs: 2, transactions: 0, crashes: 1 })),
+    shallow({ servers: 4, epochs: 2, transactions: 0, crashes: 2 }),
+    shallow({ servers: 4, epochs: 1, transactions: 0, crashes: 1 }),
+    ...manyServers.map((servers) => large({ servers, epochs: 2, transactions: 0, crashes: 1 })),
     large({ servers: 5, epochs: 3, transactions: 2, crashes: 2 }),
-    needing('states', small({ servers: 3, epochs: 3, transactions: 0, crashes: 2 })),
+    shallow({ servers: 3, epochs: 3, transactions: 0, crashes: 2 }),
     deep({ servers: 3, epochs: 3, transactions: 1, crashes: 3 }),
     large({ servers: 3, epochs: 4, transactions: 1, crashes: 3 }),
     large({ servers: 3, epochs: 2, transactions: 5, crashes: 1 }),
@@ -45,13 +41,13 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
   ],
   broadcast: [
     ...[4, 5].map((servers) => large({ servers, committed: 1, uncommitted: 0, transactions: 1 })),
-    small({ servers: 2, committed: 6, uncommitted: 1, transactions: 1 }),
-    small({ servers: 2, committed: 1, uncommitted: 5, transactions: 1 }),
-    small({ servers: 2, committed: 1, uncommitted: 1, transactions: 5 }),
+    shallow({ servers: 2, committed: 6, uncommitted: 1, transactions: 1 }),
+    shallow({ servers: 2, committed: 1, uncommitted: 5, transactions: 1 }),
+    shallow({ servers: 2, committed: 1, uncommitted: 1, transactions: 5 }),
   ],
   election: [
     ...[4, ...manyServers].map((servers) => large({ servers, rounds: 1, crashes: 0, epochs: 1 })),
-    small({ servers: 2, rounds: 4, crashes: 2, epochs: 2, lapses: 1 }),
+    shallow({ servers: 2, rounds: 4, crashes: 2, epochs: 2, lapses: 1 }),
     deep({ servers: 3, rounds: 4, crashes: 3, epochs: 3, lapses: 1 }),
     large({ servers: 5, rounds: 2, crashes: 1, epochs: 2, unequal: true }),
   ],
@@ -61,29 +57,23 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     large({ servers: 2, rounds: 1, transactions: 5, crashes: 0 }),
   ],
   answers: [
-    small({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
+    shallow({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 5, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 2, clients: 2, requests: 6, crashes: 0 }),
     deep({ servers: 3, clients: 2, requests: 3, crashes: 1, epochs: 1 }),
     // These come last, because their counterexamples don't show the first requests step by step.
-    needing('states', small({ servers: 3, clients: 3, requests: 1, crashes: 0, lagging: true })),
-    needing(
-      'states',
-      small({ servers: 1, clients: 2, requests: 2, crashes: 0, observers: 1, lagging: true }),
-    ),
+    shallow({ servers: 3, clients: 3, requests: 1, crashes: 0, lagging: true }),
+    shallow({ servers: 1, clients: 2, requests: 2, crashes: 0, observers: 1, lagging: true }),
   ],
   reconfiguration: [
     // After the crash, a quorum needs the promoted observer.
-    needing('walks', large({ servers: 2, joining: 0, leaving: 0, promoted: 1, transactions: 1, crashes: 1 })),
+    large({ servers: 2, joining: 0, leaving: 0, promoted: 1, transactions: 1, crashes: 1 }),
     ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
     deep({ servers: 2, epochs: 3, transactions: 0, crashes: 3 }),
-    needing('states', small({ servers: 2, joining: 1, leaving: 0, late: true, undone: true, crashes: 0 })),
+    shallow({ servers: 2, joining: 1, leaving: 0, late: true, undone: true, crashes: 0 }),
     deep({ servers: 3, promoted: 1, demoted: true, apart: true, epochs: 3, transactions: 2, crashes: 2 }),
-    needing('states', small({ servers: 1, joining: 3, leaving: 0, transactions: 1, crashes: 0 })),
-    needing(
-      'states',
-      small({ servers: 3, joining: 0, leaving: 1, empty: true, transactions: 0, crashes: 1 }),
-    ),
+    shallow({ servers: 1, joining: 3, leaving: 0, transactions: 1, crashes: 0 }),
+    shallow({ servers: 3, joining: 0, leaving: 1, empty: true, transactions: 0, crashes: 1 }),
   ],
   restoration: [
     ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
@@ -99,7 +89,11 @@ export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bo
   }
   const filled = (corners[model.name] ?? []).map((corner) => {
     const bounds = { ...own, ...Object.fromEntries(Object.entries(corner.bounds).map(limited)) }
-    return { ...corner, bounds, isSmall: corner.isSmall && bounds['servers']! <= corner.bounds['servers']! }
+    return {
+      ...corner,
+      bounds,
+      isShallow: corner.isShallow && bounds['servers']! <= corner.bounds['servers']!,
+    }
   })
   const keys = filled.map(({ bounds }) => keyOfBounds(bounds))
   return filled.filter(({ bounds }, at) => keys.indexOf(keys[at]!) === at && !isIncluded(bounds, own))

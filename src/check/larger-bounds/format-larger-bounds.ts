@@ -6,6 +6,7 @@ import type { ModelRequest } from '../model/counterexample.js'
 import { corners } from './corners.js'
 import type { EstimatedBounds, ExploredBounds } from './bounds-search.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
+import { smallRanges } from './small-corners.js'
 import type { LargerBoundsResult, BoundsAdvice, Difference, ExploredCorner } from './reached-bounds.js'
 
 type Rows = readonly (readonly [name: string, value: string])[]
@@ -96,7 +97,19 @@ function formatCorner({ complete, states, walks, guidedSteps, differs, violates 
     ...(walks === 0 || complete ? [] : [`${amount(walks)} walks`]),
     ...(guidedSteps === 0 || complete ? [] : [`${amount(guidedSteps)} guided steps`]),
   ]
+  if (parts.length === 0) return 'nothing: its walks ran out of memory or time'
   return [...parts, ...(differs ? [] : ['no difference'])].join(', ')
+}
+
+/** The row `small`: the largest small corners, by their number of servers. */
+export function formatSmallCorners({ small }: LargerBoundsResult, model: string): Rows {
+  if (small.length === 0) return []
+  const names = Object.keys(smallRanges[model]!)
+  const lists = [...new Set(small.map(({ servers }) => servers))].map((size) => {
+    const ofSize = small.filter(({ servers }) => servers === size)
+    return `with ${size} servers ${ofSize.map((bounds) => names.map((name) => bounds[name]).join('/')).join(', ')}`
+  })
+  return [['small', `all states up to these ${names.join('/')}: ${lists.join('; ')}`]]
 }
 
 /** The result of `--raise-bounds` at one set of larger bounds. */

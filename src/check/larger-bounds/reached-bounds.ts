@@ -41,6 +41,8 @@ export interface LargerBoundsResult {
   /** Bounds of which only the first states were explored. */
   readonly begun: readonly Bounds[]
   readonly corners: readonly ExploredCorner[]
+  /** The largest small corners. All their states were explored. */
+  readonly small: readonly Bounds[]
   /** The bounds at which the search's step budget cut the exploration (`states`) or the random walks short. */
   readonly overBudget?: { readonly states: readonly Bounds[]; readonly walks: readonly Bounds[] }
   readonly broken: Counterexample | null

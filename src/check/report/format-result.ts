@@ -9,6 +9,7 @@ import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
   cornerTable,
   formatAhead,
+  formatSmallCorners,
   formatBeyond,
   formatDifference,
   type Hint,
@@ -161,6 +162,7 @@ export function summaryRows(
     ...(result.covered.sent ?? []).map((line) => ['requests', line] as const),
     ...(beyond === undefined || !isOwn ? [] : formatBeyond(beyond, request.bounds, hint)),
     ['corners', corners !== '' && corners],
+    ...(ahead === undefined ? [] : formatSmallCorners(ahead, request.model)),
     ['fixed', fixed],
     ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds, hint)),
     ['variant', isOwn && result.covered.exercised !== undefined && formatExercised(result)],

@@ -120,9 +120,9 @@ function cornerTrials(
   fixed: readonly string[],
 ): readonly Trial[] {
   const at = (bounds: Bounds) => withBounds(withFlagged(own, { ...own, bounds }, fixed), { symmetry: false })
-  const corners = cornersAround(own.bounds, model).map(({ bounds, isSmall }) => ({
+  const corners = cornersAround(own.bounds, model).map(({ bounds, isShallow }) => ({
     request: at(bounds),
-    isSmall,
+    isShallow,
   }))
   // A user who has ruled out crashes asks about an upgrade without a failover.
   const isWanted = (bounds: Bounds) =>
@@ -132,7 +132,7 @@ function cornerTrials(
   return [
     ...[...corners.map(({ request }) => request), ...features].map((request) => ({ request, isWalk: true })),
     ...corners
-      .filter(({ isSmall }) => isSmall)
+      .filter(({ isShallow }) => isShallow)
       .map(({ request }) => ({ request, isWalk: false, isCorner: true })),
   ]
 }

@@ -12,7 +12,7 @@ import { searchBeyond } from '../../../src/check/io/variant-search.js'
 import { oneThread } from '../../../src/check/io/prober.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
-import { formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
+import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { smallEngine } from '../../support/small-engine.js'
 
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
@@ -74,7 +74,7 @@ test("corners keep the variant's other bounds, and leave out what its bounds inc
 /** Searches with an engine that explores nothing. @param differsAt where the variant differs from the spec */
 async function search(
   differsAt: (bounds: Bounds) => boolean,
-  { workers = 1, isThorough = false, isLean = false } = {},
+  { workers = 1, isThorough = false, maxWalked = Infinity } = {},
 ) {
   const asked: { readonly bounds: Bounds; readonly states?: number | undefined; readonly workers: number }[] =
     []
@@ -82,13 +82,14 @@ async function search(
   const result = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, never)
   const unseen = changing('leader', 'ACK').transitions.map((each) => ({ ...each, differs: true as const }))
   const covered = (bounds: Bounds) => ({
-    transitions: differsAt(bounds) && !isLean ? unseen : [],
+    transitions: differsAt(bounds) ? unseen : [],
     exercised: differsAt(bounds),
   })
   const on: Engine = {
     ...smallEngine(),
     async *walkEach(requests) {
-      for (const { bounds } of requests) yield { met: [], walked: {}, covered: covered(bounds) }
+      for (const { bounds } of requests)
+        if (Number(bounds['servers']) <= maxWalked) yield { met: [], walked: {}, covered: covered(bounds) }
     },
     async runCheck({ bounds }, { states, workers }) {
       asked.push({ bounds, states, workers })
@@ -102,22 +103,22 @@ async function search(
 const isCorner = (bounds: Bounds) =>
   cornersAround(usual, ensemble).some((corner) => isDeepStrictEqual(corner.bounds, bounds))
 
-test('every small corner is explored, first those in which the variant differs', async (t) => {
+test('every shallow corner is explored, first those in which the variant differs', async (t) => {
   const { asked, ahead } = await search(({ transactions }) => Number(transactions) > 5)
   const explored = asked.filter(({ bounds }) => isCorner(bounds))
   t.is(explored[0]?.bounds['transactions'], 9)
-  t.is(explored.length, cornersAround(usual, ensemble).filter(({ isSmall }) => isSmall).length)
+  t.is(explored.length, cornersAround(usual, ensemble).filter(({ isShallow }) => isShallow).length)
   t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
   t.like(ahead.corners.at(-1), { differs: false, states: 0, walks: 100 })
 })
 
-test('a corner that shows nothing new of a change gets only the costly walks that it needs, and its states', async (t) => {
-  const { asked, ahead } = await search(() => true, { isLean: true })
-  const costly = ahead.corners.filter(({ walks, guidedSteps }) => guidedSteps > 0 || walks > 100)
-  t.like(costly, [{ guidedSteps: 20_000 }, { guidedSteps: 20_000 }, { walks: 600 }])
-  t.is(costly.length, 3)
-  const small = cornersAround(usual, ensemble).filter(({ isSmall }) => isSmall)
-  t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, small.length)
+test('the table names a corner whose walks have not ended', async (t) => {
+  const { ahead } = await search(() => true, { maxWalked: 6 })
+  const rows = cornerTable(ahead.corners, { model: 'ensemble', bounds: usual })
+  t.deepEqual(
+    rows.filter((row) => row.at(-1)!.startsWith('nothing: ')).map(([servers]) => servers),
+    ['7', '7'],
+  )
 })
 
 test('a thorough search also takes many walks in the corners without a difference', async (t) => {
@@ -125,10 +126,10 @@ test('a thorough search also takes many walks in the corners without a differenc
   t.true(ahead.corners.some(({ differs, walks }) => !differs && walks === 600))
 })
 
-test('a variant that differs nowhere gets every small corner, and long guided walks', async (t) => {
+test('a variant that differs nowhere gets every shallow corner, and long guided walks', async (t) => {
   const { asked, ahead } = await search(() => false)
-  const small = cornersAround(usual, ensemble).filter(({ isSmall }) => isSmall)
-  t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, small.length)
+  const shallow = cornersAround(usual, ensemble).filter(({ isShallow }) => isShallow)
+  t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, shallow.length)
   t.is(ahead.corners.filter(({ guidedSteps }) => guidedSteps === 200_000).length, 3)
 })
 
@@ -145,7 +146,10 @@ test('limits count states, so that a busy machine and more workers reach the sam
     alone.asked.slice(0, 3).map(({ states }) => states),
     [25_000, 12_500, 6250],
   )
-  t.deepEqual(await search(() => true, { workers: 2 }), alone)
+  const two = await search(() => true, { workers: 2 })
+  t.deepEqual(two.ahead, alone.ahead)
+  const sorted = ({ asked }: typeof two) => asked.map((each) => JSON.stringify(each)).sort()
+  t.deepEqual(sorted(two), sorted(alone))
 })
 
 test('a model with costly steps has a budget, and the summary names what it left out', async (t) => {
