@@ -24,6 +24,8 @@ export interface Faults {
    * Undefined keeps it.
    */
   readonly alter?: (frame: Buffer, op: Operation | 'connect' | 'notification') => Buffer | void
+  /** Whether a frame, as `alter` gets it, is left out. */
+  readonly drops?: (frame: Buffer, op: Operation | 'connect' | 'notification') => boolean
   /** After this many requests it sends nothing more to anybody, not even to handshakes. */
   readonly silentAfter?: number
   /** Replies to these are delayed by these milliseconds, and others can overtake them. */
@@ -161,6 +163,7 @@ class Faulty implements FaultyServer {
           const op = isWelcome ? this.opOf(frame, asked) : 'connect'
           isWelcome = true
           if (isReply(op)) this.answered++
+          if (this.faults.drops?.(frame, op) === true) return
           const said = framed(this.faults.alter?.(frame, op) ?? frame)
           const delay = isReply(op) ? this.faults.late?.[op as Operation] : undefined
           if (delay === undefined) client.write(said)

@@ -112,18 +112,8 @@ export async function runOnTarget(
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results: [] }
   /** The results of `--minutes`. */
   const further: Result[] = []
-  const { baseline } = validating
-  const findMoved =
-    baseline &&
-    ((result: Result) =>
-      baseline.findMoved(compared({ ...validating, waivers, isOfEssential, results: [result] })[0]!))
   try {
-    const { target, faults, results } = await runSuite(
-      addresses,
-      cases,
-      { ...options, ended, findMoved },
-      spares,
-    )
+    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
     known = { target: found, behaviours: behavioursOf(target), outages, results: [...faults, ...results] }

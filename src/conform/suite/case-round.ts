@@ -5,7 +5,7 @@ import { Coverage } from '../../compare/traces/rule-coverage.js'
 import { askWithin, defaultReplyTimeout } from './ask-within.js'
 import { runBytes } from './bytes/run-exchange.js'
 import { CaseClients } from './case-clients.js'
-import { type Case, needsZnode } from './case.js'
+import { type Case, needsZnode, waits } from './case.js'
 import { quotas, unplaced, withoutRoot } from './case-paths.js'
 import { cleanUp } from './clean-up.js'
 import { CrashRun } from './crashes/run-crashes.js'
@@ -13,7 +13,7 @@ import { Model } from './replication/model.js'
 import { ReplicationRun } from './replication/run-replication.js'
 import type { Barrier } from './combinations/barrier.js'
 import { causeSnapshots } from './storage/prepare-restart.js'
-import type { Deviation } from './oracle/deviation.js'
+import { type Deviation, reusesZxid } from './oracle/deviation.js'
 import { featuresOf } from './target/features-of.js'
 import type { SuiteRoot } from './suite-root.js'
 import type { Outages } from './target/outages.js'
@@ -154,8 +154,10 @@ export class CaseRound {
     }
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes
-    const all = [...details.found, ...(found ? [{ deviation: found, lines: transcript.length }] : [])]
-    if (all.length === 0) return { result: { ...common, outcome: 'kept', countsZxids: spec.hasFailedWrite } }
+    // A case that waits runs beside others, whose writes hide at random that a failed write has no zxid.
+    const judged = details.found.filter((one) => !(waits(of) && reusesZxid(one.deviation, 'error')))
+    const all = [...judged, ...(found ? [{ deviation: found, lines: transcript.length }] : [])]
+    if (all.length === 0) return { result: { ...common, outcome: 'kept' } }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
       return { result: { ...common, outcome: 'skipped', why }, isDoubtful: isDoubtful(outcome) }
@@ -168,7 +170,6 @@ export class CaseRound {
         ...(isOfLaterCheck(one.deviation, spec.refused, clients.all) && { isOfLaterCheck: true }),
       },
       transcript: common.transcript.slice(0, one.lines),
-      ...(found === undefined && { countsZxids: spec.hasFailedWrite }),
     }))
     return { result: joinFindings(failures), isDoubtful: isDoubtful(outcome) }
   }

@@ -155,6 +155,14 @@ export const hasRace = ({ kind, steps }: Case): boolean =>
       new Set(commands.flatMap((each) => (each.type === 'request' ? each.client : []))).size > 1,
   )
 
+/** Whether a deterministic server gives the case the same answers in each run. */
+export const hasFixedCourse = (each: Case): boolean =>
+  each.kind === 'steps' && each.isGenerated !== true && !hasRace(each)
+
+/** Whether the case takes seconds, in which the server has little to do. */
+export const waits = (each: Case): boolean =>
+  hasCommand(each, 'expire', 'wait', 'keeping', 'readingSlowly', 'reaping', 'refilling')
+
 /** Whether the case needs its own znode. A test of raw bytes doesn't if it sends the same bytes for any root. */
 export function needsZnode(each: Case): boolean {
   if (each.kind !== 'bytes') return true

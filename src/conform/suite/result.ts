@@ -34,8 +34,6 @@ export interface Result {
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */
   readonly choices?: readonly Choice[]
-  /** The case had a failed write, whose zxid can't be verified among other cases' writes. The runner repeats it alone. */
-  readonly countsZxids?: boolean
   /** The variant that the target is tested against has decided otherwise than the spec. */
   readonly differsFromSpec?: true
   readonly seconds: number

@@ -1,14 +1,14 @@
-/** The test runner of `zoospec conform`. It runs most cases concurrently, and those that need the server (the "target") to themselves one by one. */
+/** The test runner of `zoospec conform`. It runs most cases one by one on the server (the "target"), and concurrently those that wait. */
 import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
 import { type Stage, stageOf } from './case-order.js'
 import { qualifyLateExpiries } from './oracle/ended-sessions.js'
 import { outagesAmong } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
-import type { Case } from './case.js'
+import { type Case, hasFixedCourse, waits } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
-import { withRepetition } from './repeat-moved.js'
-import { interrupted, type Result, skipped } from './result.js'
+import { reusesZxid } from './oracle/deviation.js'
+import { findingsOf, interrupted, type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './scripted-cases.js'
 import { linesFor } from './target/case-settings.js'
@@ -22,8 +22,6 @@ export interface SuiteOptions extends VisitOptions {
   readonly atOnce?: number
   /** Called after each case. */
   readonly ended?: (result: Result) => void
-  /** @internal See `repeat-moved.ts`. */
-  readonly findMoved?: ((result: Result) => readonly string[]) | undefined
   /** @deprecated Use `replyTimeout`. */
   readonly patience?: number
 }
@@ -49,7 +47,7 @@ export interface SuiteRun {
 export async function runSuite(
   addresses: Address | readonly Address[],
   cases: readonly Case[],
-  { atOnce = 12, ended, findMoved, patience, ...given }: SuiteOptions = {},
+  { atOnce = 12, ended, patience, ...given }: SuiteOptions = {},
   spares: readonly SpareTarget[] = [],
 ): Promise<SuiteRun> {
   const options: VisitOptions = { ...(patience !== undefined && { replyTimeout: patience }), ...given }
@@ -77,20 +75,14 @@ export async function runSuite(
     ended?.(result)
   }
   const runTogether = async (visit: Visit, entries: readonly Entry[], done = record): Promise<void> => {
-    const { run, target } = withRepetition(visit, findMoved)
-    const width = Math.min(atOnce, fitting(target), entries.length)
-    const again: Entry[] = []
-    await severalAtOnce(entries, width, async ([at, each]) => {
-      const result = await run(each, width === 1)
-      if (result.countsZxids !== true || width === 1) return done(at, result)
-      // A failed write's zxid can be verified only alone, so the case is repeated. This result counts if the run ends first.
-      results[at] = result
-      again.push([at, each])
-    })
-    for (const [at, each] of again) {
-      const result = await run(each, true)
-      done(at, isPrevented(result) ? results[at]! : result)
-    }
+    const { run, target } = visit
+    // Another case's write can make a reused zxid look new. So a case has the server to itself, unless it mostly waits.
+    const exact = entries.filter(([, each]) => hasFixedCourse(each) && !waits(each))
+    for (const [at, each] of exact) done(at, await run(each, true))
+    const others = entries.filter((each) => !exact.includes(each))
+    const hasReuse = results.flatMap(findingsOf).some(({ deviation }) => reusesZxid(deviation, 'write'))
+    const width = hasReuse ? 1 : Math.min(atOnce, fitting(target), others.length)
+    await severalAtOnce(others, width, async ([at, each]) => done(at, await run(each, width === 1)))
   }
   const runFirst = (visit: Visit): Promise<void> => {
     knownFaults = visit.faults
@@ -100,7 +92,7 @@ export async function runSuite(
     })
   }
   const runQueued = async (visit: Visit, control: ServerControl | undefined): Promise<void> => {
-    const { run } = withRepetition(visit, findMoved)
+    const { run } = visit
     const take = () => queue.take(control?.linesInEffect)
     for (let next = take(); next !== undefined; next = take()) record(next[0], await run(next[1], true))
   }

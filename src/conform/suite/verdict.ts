@@ -2,6 +2,7 @@
 import { earlierRulesOf } from './earlier-rules.js'
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
+import { earlierCodeOf } from './oracle/failure-code.js'
 import { hashText } from './report/way-of-failing.js'
 import { findingsOf, joinFindings, ranToEnd, type Result } from './result.js'
 import { type Deviation, generalRuleOf, notReached, statFieldOf } from './oracle/deviation.js'
@@ -43,7 +44,7 @@ function keysWithCode(result: Result, found: Deviation): readonly string[] {
   if (code === undefined) return []
   // A waiver may give the first words of the code, or its hash from a redacted report.
   const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
-  const codes = [hashText(code), ...prefixes]
+  const codes = [hashText(code), hashText(earlierCodeOf(code)), ...prefixes]
   return scopesOf(result, [rule, generalRuleOf(found), ...earlierRulesOf(result)]).flatMap((scope) =>
     codes.map((each) => `${scope} as "${each}"`),
   )

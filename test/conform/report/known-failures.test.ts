@@ -1,7 +1,9 @@
 /** A known mistake stays known in generated programs and races, and excuses no other. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
+import { hashText } from '../../../src/conform/suite/report/way-of-failing.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { baseline, fails, passes, report, waive } from './runs.js'
 
@@ -56,15 +58,31 @@ test('a waiver without a code covers generated programs that fail like its case'
   t.deepEqual(codes('TREE-49 in "a case" as "known": known'), [1, 1, 1])
 })
 
-test('a wrong zxid that concurrent writes can hide may move to another case, unlike a new mistake', (t) => {
+test('only a baseline of concurrent cases accepts a wrong zxid that they could hide in any case', (t) => {
   const [steps] = parseCases(`# ${name}\na: create /x\na: setData /x\na: delete /x\n`, 'own.txt')
   const at = (line: number, code: string) => ({ ...sequential({ line, code }), case: steps! })
   const other = (code: string) => fails(written.case.name, 'wrong', { code })
   const args = baseline(t, [at(3, 'zxid-reused write'), passes(written.case.name)])
   const accepted = [other('zxid-reused write'), at(2, 'zxid-reused write'), at(4, 'never reached')]
   const refused = [other('zxid-reused error'), other('new'), at(2, 'new')]
-  t.deepEqual(
-    [...accepted, ...refused].map((each) => report([each], args).code),
-    [0, 0, 0, 1, 1, 1],
-  )
+  const codes = () => [...accepted, ...refused].map((each) => report([each], args).code)
+  t.deepEqual(codes(), [1, 1, 1, 1, 1, 1])
+  writeFileSync(args[1]!, JSON.stringify({ ...JSON.parse(readFileSync(args[1]!, 'utf8')), edition: 7 }))
+  t.deepEqual(codes(), [0, 0, 0, 1, 1, 1])
 })
+
+for (const code of ['notification-missing NodeDeleted', 'not-refused Ok', 'wrong-zxid'])
+  test(`the code "${code}" of earlier baselines and waivers accepts its longer forms`, (t) => {
+    const [earlier, one, other] = [code, `${code} one`, `${code} other`].map((each) =>
+      sequential({ code: each }),
+    )
+    const accepting = [
+      baseline(t, [earlier!]),
+      waive(t, `TREE-49 as "${hashText(code)}": known`),
+      baseline(t, [other!]),
+    ]
+    t.deepEqual(
+      accepting.map((args) => report([one!], args).code),
+      [0, 0, 1],
+    )
+  })

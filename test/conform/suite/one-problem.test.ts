@@ -12,8 +12,6 @@ import { featuresOf } from '../../../src/conform/suite/target/features-of.js'
 import { omitFeatures } from '../../../src/conform/suite/target/omit-features.js'
 import { detectSessionBounds } from '../../../src/conform/suite/target/session-bounds.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
-import { temporaryFile } from '../../support/folders.js'
-import { runConform } from './run-conform.js'
 import { baseline, fails, passes, report, waive } from '../report/runs.js'
 
 async function start(t: ExecutionContext, faults: Faults) {
@@ -84,7 +82,7 @@ test.serial('the offset of reads hides no wrong zxid of a write', async (t) => {
 
 test.serial('SERVICE-30: the zxid of auth accuses no other request', async (t) => {
   t.deepEqual(codesOf(await run(t, shifted(['auth'], 1000n), 'a: auth digest ann:secret\na: create /x')), [
-    'wrong-zxid',
+    'wrong-zxid auth',
   ])
 })
 
@@ -125,43 +123,6 @@ test.serial(
     )
   },
 )
-
-test.serial('a known failure in another case fails the run only if it recurs', async (t) => {
-  let [path, left, err] = ['/one', Infinity, -101]
-  const { port } = await start(t, {
-    alter: (frame, op) =>
-      void (op === 'create' && frame.includes(path) && left-- > 0 && frame.writeInt32BE(err, 12)),
-  })
-  const cases = temporaryFile(
-    t,
-    'own.txt',
-    '# TREE-41: one\na: create /one\n# TREE-41: two\na: create /two\n',
-  )
-  const conform = (...args: string[]) =>
-    runConform(`${port}`, '--case', cases, '--reply-timeout', '60', ...args)
-  const file = temporaryFile(t, 'baseline.json', (await conform('--json')).text)
-  const runs = []
-  for ([path, left, err] of [
-    ['/two', 1, -101],
-    ['/two', 2, -101],
-    ['/two', 1, -110],
-  ] as const)
-    runs.push(await conform('--baseline', file))
-  t.deepEqual(
-    runs.map(({ code }) => code),
-    [0, 1, 1],
-  )
-  t.regex(runs[0]!.text, /not checked in TREE-41: two: why its first run failed/)
-})
-
-test('a case whose reply was missing in the baseline may reach a known mistake, but no new one', (t) => {
-  const own = (code: string) => fails('TREE-41: one', 'wrong', { code })
-  const args = baseline(t, [own('unanswered connect'), fails('TREE-41: two', 'wrong', { code: 'known' })])
-  t.deepEqual(
-    ['known', 'new'].map((code) => report([own(code)], args).code),
-    [0, 1],
-  )
-})
 
 test('a late expiry is called a missing one only if no session of the run expires', (t) => {
   const late = fails('SERVICE-56: late', 'wrong', {

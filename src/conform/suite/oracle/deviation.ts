@@ -32,6 +32,10 @@ type CodedFailure = { readonly rule: string; readonly code?: string | undefined 
 export const statFieldOf = ({ code = '' }: CodedFailure): string | undefined =>
   /^wrong-field stat (\w+)/.exec(code)?.[1]
 
+/** Whether a successful (`write`) or failed (`error`) write has no zxid of its own. */
+export const reusesZxid = (found: CodedFailure | undefined, outcome: 'write' | 'error'): boolean =>
+  found?.code === `zxid-reused ${outcome}`
+
 /** The actual and the expected error of a request, or of a multi's first wrong part. Either may be `Ok`. */
 export function errorsOf({
   code = '',

@@ -13,11 +13,17 @@ import {
 import { permits } from '../../../../spec/acl/acl-model.js'
 import type { AbstractService } from '../../../../spec/service/abstract-service.js'
 import { isToBeGlobal } from '../../../../spec/service/local-sessions.js'
-import type { Asked, ConnectionId, ServiceEvent } from '../../../../spec/service/service-events.js'
+import type {
+  Asked,
+  ConnectionId,
+  ServiceEvent,
+  ServiceOutput,
+} from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
 import { ttlOf } from '../../../../spec/tree/owners.js'
 import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
+import { tableIn, type TableName, tableNames, type Watches } from '../../../../spec/watcher/watch-tables.js'
 import { endsSession, ServiceDriver, type TakenStep } from '../../../compare/service-driver.js'
 import { ExpectedOutputs } from '../../../compare/traces/expected-output.js'
 import { formatHex } from '../../../core/tree/zxid.js'
@@ -64,8 +70,6 @@ interface SessionEnd {
 export class ParallelSpec {
   readonly times: UnknownTimes
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
-  /** Whether a write has failed. It uses up a zxid, which only its reply shows. */
-  hasFailedWrite = false
   hasRestarted = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
   readonly served: ServedRequest[] = []
@@ -83,6 +87,8 @@ export class ParallelSpec {
   private isSilent = false
   /** The spec's zxids of writes whose real ones no reply has shown. Each is the least possible. */
   private readonly unknownZxids = new Set<string>()
+  /** The watches before each step that notifies. */
+  private readonly watchesBefore = new WeakMap<ServiceOutput, Watches>()
 
   constructor(
     service: AbstractService,
@@ -159,7 +165,6 @@ export class ParallelSpec {
     const isWrite = isWriteRequest(request) && !isLocalEnd
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWrite)
       return this.serveLagging(connection, request, zxid)
-    this.hasFailedWrite ||= isWrite && reply !== undefined && hasFailed(reply)
     if (zxid > 0n) this.adoptZxid(request, isWrite, reply!)
     if (request.op === 'closeSession' && (reply?.err === ErrorCode.Ok || this.isSilent))
       this.noteEnd(session, 'was closed')
@@ -256,6 +261,12 @@ export class ParallelSpec {
     return node === undefined || permits(node.acl, Perms.READ, identities, settings)
   }
 
+  /** The first table in which the watch for an expected notification is. Undefined if it is on another path, or was just set. */
+  findWatch(output: ServiceOutput, path: string): TableName | undefined {
+    const watches = this.watchesBefore.get(output)!
+    return tableNames.find((name) => tableIn(watches, name).get(path)?.has(output.connection))
+  }
+
   isOpen(connection: ConnectionId): boolean {
     return this.driver.isOpen(connection)
   }
@@ -338,6 +349,8 @@ export class ParallelSpec {
     const outputs = this.isSilent ? step.outputs.filter(({ type }) => type !== 'reply') : step.outputs
     this.coverage?.record(step)
     this.expected.add(outputs, rules, endsSession(before, event))
+    for (const output of outputs)
+      if (output.type === 'notification') this.watchesBefore.set(output, before.watches as Watches)
     if (event.type !== 'serve') return
     const served = { before, connection: event.connection, outputs, rules }
     this.served.push(served)

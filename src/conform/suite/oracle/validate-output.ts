@@ -114,10 +114,11 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
 
 function missing(spec: ParallelSpec, from: CaseClient, { output, rules }: ExpectedOutput): Mistake {
   if (output.type !== 'notification') throw new Error(`${output.type} is no notification`)
-  const client = listener(spec, from, output.notification.event.path)
+  const { path } = output.notification.event
+  const client = listener(spec, from, path)
   // A pending `setWatches` is blamed only for the notifications that it triggers itself, not for those of another client's write.
   const pending = rules.includes('SERVICE-43') ? client.pending : undefined
-  return missingNotification(output.notification, { ...client, pending })
+  return missingNotification(output.notification, { ...client, pending }, spec.findWatch(output, path))
 }
 
 /**

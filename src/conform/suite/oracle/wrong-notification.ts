@@ -37,27 +37,29 @@ export function unexpectedNotification({ event }: Notification, { pending, mayRe
   }
 }
 
-/** An expected notification that doesn't come. */
+/** An expected notification that doesn't come. @param watch the kind of watch that should have fired */
 export function missingNotification(
   { event }: Notification,
   { requests: asked, pending }: Listener,
+  watch = 'other',
 ): Mistake {
   const name = nameOf(EventType, event.type)
+  const code = `notification-missing ${name} ${watch}`
   const missed = ofSetWatches(event, pending)
   if (missed !== undefined)
     return {
       rule: missed,
-      code: `notification-missing ${name}`,
+      code,
       cause: `setWatches does not send ${name} for a change that its client missed`,
     }
   if (asked.some((each) => isAbove(each, event.path)))
     return {
       rule: 'WATCHER-34',
-      code: `notification-missing ${name}`,
+      code,
       cause: `${name} is not sent to a client with a recursive watch on an ancestor`,
     }
   const rule = ofChanges.get(event.type) ?? 'SERVICE-40'
-  return { rule, code: `notification-missing ${name}`, cause: `${name} is not sent to a client with a watch` }
+  return { rule, code, cause: `${name} is not sent to a client with a watch` }
 }
 
 /** A recursive watch on an ancestor. */

@@ -23,7 +23,7 @@ const operationNames: Readonly<Record<string, string>> = {
   unknown: 'an unknown operation',
 }
 
-/** SERVICE-30b: clients ignore this zxid. It has the code of any wrong zxid, by which baselines know it. */
+/** SERVICE-30b: clients ignore this zxid. */
 export const wrongAuthZxid = 'the reply to auth has a zxid'
 
 export const nameOfOperation = (op: string): string => operationNames[op] ?? op
@@ -57,7 +57,7 @@ export function wrongField(
   if (path === 'err' && due === 'NoAuth')
     return {
       rule: 'ACL-50',
-      code: `not-refused ${found}`,
+      code: `not-refused ${found} ${op}`,
       cause:
         found === 'Ok'
           ? 'requests succeed without the required permission'
@@ -74,7 +74,7 @@ export function wrongField(
   if (path === 'zxid')
     return {
       rule: 'SERVICE-30',
-      code: 'wrong-zxid',
+      code: `wrong-zxid ${op}`,
       cause: op === 'auth' ? wrongAuthZxid : 'the zxid in a reply header is wrong',
     }
   const field = /(?:^|\.)stat\.(\w+)$/.exec(path)?.[1]

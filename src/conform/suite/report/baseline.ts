@@ -22,10 +22,10 @@ import {
   writesOutside,
   exceedsLimit,
 } from '../result.js'
-import { isWorse, waiverOf, type Waivers } from '../verdict.js'
+import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { findFirstEdition, neededOptionalRequest } from './editions.js'
-import { canBeHidden, KnownFailures } from './known-failures.js'
+import { KnownFailures } from './known-failures.js'
 import { isLaterSkip, wasUnguarded } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 import { notReached, wayOf } from '../oracle/deviation.js'
@@ -102,8 +102,7 @@ export class Baseline {
       let isBeyond = false
       const compareOne = (each: Result): Result => {
         const usual =
-          this.known.explain(each, isNew) ||
-          (this.known.hasCode(each) && hasGotFurther(each, result, earlier))
+          this.known.explain(each, isNew) || this.wasHidden(each, edition)
             ? known
             : compareOutcomes(each, earlier, edition)
         const found =
@@ -115,14 +114,6 @@ export class Baseline {
       }
       return joinFindings(findingsOf(result).map(compareOne))
     })
-  }
-
-  /** The codes of a compared result's new failures, if other cases of the baseline have them all. */
-  findMoved(result: Result): readonly string[] {
-    const changed = findingsOf(result).filter(isWorse)
-    return changed.every((each) => this.known.hasCode(each))
-      ? changed.map(({ deviation }) => deviation!.code!)
-      : []
   }
 
   /** A result for each detected behaviour that has changed, unless it is waived. */
@@ -145,6 +136,13 @@ export class Baseline {
     const present = new Set(results.flatMap(keysOf))
     const isDue = ({ suite, outcome }: EarlierResult) => executed.has(suite) && outcome !== 'skipped'
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
+  }
+
+  /** Before edition 8, cases ran concurrently, and their writes hid such a failure in a random part of them. */
+  private wasHidden({ deviation }: Result, edition: number): boolean {
+    return (
+      edition < 8 && deviation !== undefined && couldBeHidden(deviation) && this.known.includes(deviation)
+    )
   }
 
   /** Programs of one generator share a title. Those with the result's own name are the same program. */
@@ -216,7 +214,7 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
     return worse(`played in the baseline, and now only without ${lost}`)
   const failure = failureOf(result)
   if (failure === undefined)
-    return executed.every((each) => each.outcome === 'broken') && !hasRace(of) && !failures.every(canBeHidden)
+    return executed.every((each) => each.outcome === 'broken') && !hasRace(of)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
   // A step that the case no longer has can't be compared.
@@ -247,19 +245,13 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
 const findLine = ({ step = '' }: Failure, { steps }: Case): number | undefined =>
   steps.find((each) => isSameText(step, formatStep(each)))?.line
 
-/** Whether a reply that the baseline waited for in vain has come, and the finding is at that step or a later one. */
-function hasGotFurther({ deviation }: Result, whole: Result, earlier: readonly EarlierResult[]): boolean {
-  const hasCome = (each: Failure) =>
-    each.code?.startsWith('unanswered ') === true &&
-    findingsOf(whole).every((now) => now.deviation?.code !== each.code) &&
-    (findLine(each, whole.case) ?? 0) <= (deviation?.line ?? Infinity)
-  return earlier.length > 0 && earlier.every((run) => failuresOf(run).some(hasCome))
-}
+const couldBeHidden = ({ code = '' }: Pick<Failure, 'code'>): boolean =>
+  /^(zxid-reused|stale-read|stale-zxid)\b/.test(code)
 
-/** Whether a failure has ended its case, although the same server can now get further. */
+/** Whether a failure has ended its case in an earlier edition, although the same server can now get further. */
 function mayNotEndAgain(failure: Failure, edition: number): boolean {
   const { rule, code = '' } = failure
-  if (canBeHidden(failure)) return code !== 'zxid-reused error'
+  if (couldBeHidden(failure)) return edition < 8 && code !== 'zxid-reused error'
   return edition < 7 && (rule === 'SERVICE-53' || /^wrong-field (refused|getACL) /.test(code))
 }
 

@@ -6,7 +6,7 @@ import { type Case, isBuiltIn } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
-export const currentEdition = 7
+export const currentEdition = 8
 
 /** The titles of the cases that each edition has added. */
 const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([

@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { normalizeSpaces } from '../../../base/text/pasted-text.js'
+import { earlierCodeOf } from '../oracle/failure-code.js'
 
 /** A failure in a JSON report. `why` describes the actual behaviour, and `allowed` the expected one. */
 export interface Failure {
@@ -25,7 +26,7 @@ export function isSameWay(one: Failure, other: Failure): boolean {
   if (one.rule !== other.rule || !isSameStep) return false
   if (one.code === undefined || other.code === undefined)
     return messageFingerprint(one) === messageFingerprint(other)
-  return isSameText(one.code, other.code)
+  return isSameText(one.code, other.code) || isSameText(one.code, earlierCodeOf(other.code))
 }
 
 /** Replaces a code or a step in a redacted report, where it can still be compared. */
