@@ -40,6 +40,8 @@ export interface ComposedSetup extends Omit<EnsembleSetup, 'anyTie'> {
 export interface ComposedView extends View {
   /** Whether it is in its last possible round, or past it. */
   readonly isOutOfRounds: boolean
+  /** Present if it would look again, but has no round left. */
+  readonly isCutOff?: true
 }
 
 /** The servers without their elections. Their steps of the world, their invariants and their goal aren't used. */
@@ -102,6 +104,7 @@ export function composedNetwork(
     view: (process: number, local: ComposedLocal): ComposedView => ({
       ...broadcast.view(process, local.server),
       isOutOfRounds: local.election.round >= setup.rounds || isCutOff(local),
+      ...(isCutOff(local) && { isCutOff: true }),
     }),
     reaches: broadcast.reaches,
     isSilent: broadcast.isSilent,
@@ -111,9 +114,11 @@ export function composedNetwork(
 
     goal: {
       ...livenessOf(ensemble),
-      // A server that is refused in its last round can't look again.
-      excuse: (_: World, views: readonly ComposedView[]): 'over' | null =>
-        views.some((view) => view.isOutOfRounds) ? 'over' : null,
+      // A server that is refused in its last round can't look again. Until then, that round must not hang.
+      excuse(_: World, views: readonly ComposedView[]): 'no round' | 'last try' | null {
+        if (views.some((view) => view.isCutOff)) return 'no round'
+        return views.some((view) => view.isOutOfRounds) ? 'last try' : null
+      },
     },
     mayEnd: broadcast.mayEnd,
 

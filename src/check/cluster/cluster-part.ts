@@ -2,7 +2,7 @@
  * One partition of the distributed breadth-first search (`check --cluster`). It stores and expands the states that it owns, and
  * batches other successors into "parcels" for their owners. It does no I/O: `io/cluster/part-tasks.ts` drives it.
  */
-import type { CoverageSummary } from '../coverage/coverage.js'
+import { type CoverageSummary, withWaived } from '../coverage/coverage.js'
 import {
   Explorer,
   type RemoteStates,
@@ -117,7 +117,7 @@ export class ClusterPart implements RemoteStates {
   }
 
   covered(): CoverageSummary {
-    return this.space.coverage()
+    return withWaived(this.space.coverage(), this.explorer.edges.waived)
   }
 
   ownerOfNext(): number | null {

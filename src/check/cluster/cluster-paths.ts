@@ -1,5 +1,6 @@
 /** For the coordinator of `check --cluster`: rebuilds counterexamples from distributed parent pointers, and runs the liveness check. */
 import { counterexampleAlong } from '../engine/explain-findings.js'
+import { passingAims } from '../engine/edge-log.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import { goalViolation, neverServed } from '../engine/goal-reachability.js'
 import { loopFrom } from '../engine/loop-from.js'
@@ -60,10 +61,10 @@ export class ClusterPaths {
     return [await this.explain(standstill ?? first, violationOf, standstill === null ? loopFrom : undefined)]
   }
 
-  /** Marks backwards, up to a fixed point: the states that reach the goal, then those that the model's bounds excuse. */
+  /** Marks backwards, up to a fixed point: the states that reach the goal, then those that need not. */
   private async spreadMarks(): Promise<void> {
     await this.ask({ do: 'ask' })
-    for (const aim of ['goal', 'last try'] as const)
+    for (const aim of passingAims)
       for (let left = 1; left > 0;)
         left = (await this.ask({ do: 'spread', aim })).reduce((sum, result) => sum + result.left, 0)
   }

@@ -1,6 +1,7 @@
 /** Transition coverage of a model-checking run. For a variant (a user's change of the spec), it also records which steps differed. */
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../core/machine/structure.js'
+import { allWaivers, type Waiver } from './waivers.js'
 import { type AddedVariable, AddedVariables } from './added-variables.js'
 import { type ExcusedDifference, ExcusedKinds } from './excused.js'
 import {
@@ -32,6 +33,8 @@ export interface CoverageSummary {
   readonly exercised?: boolean
   /** Each kind of difference that `replaces` excused; absent if there is none. */
   readonly excused?: readonly ExcusedDifference[]
+  /** The reasons for which some state didn't have to reach the goal; absent if there is none. */
+  readonly waived?: readonly Waiver[]
   /** The variables that only the variant writes; absent if there is none. */
   readonly added?: readonly AddedVariable[]
   /** The requests that the model's clients send, in words. */
@@ -187,7 +190,7 @@ export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary
     succeeded.set(op, isSuccess || succeeded.get(op) === true)
   const variables = new AddedVariables()
   for (const each of parts.flatMap(({ added = [] }) => added)) variables.add(each)
-  return buildCovered(
+  const all = buildCovered(
     [...sums.values()],
     known.length === 0 ? undefined : known.includes(true),
     kinds.list(),
@@ -195,6 +198,17 @@ export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary
     [...new Set(parts.flatMap(({ sent = [] }) => sent))],
     variables.list(),
   )
+  return withWaived(
+    all,
+    parts.flatMap(({ waived = [] }) => waived),
+  )
+}
+
+/** A summary with the waivers that its run has used. */
+export function withWaived(covered: CoverageSummary, used: Iterable<Waiver>): CoverageSummary {
+  const distinct = new Set(used)
+  const waived = allWaivers.filter((each) => distinct.has(each))
+  return waived.length === 0 ? covered : { ...covered, waived }
 }
 
 const buildCovered = (

@@ -6,35 +6,45 @@
  *
  * A goal is a condition such as "a leader is established", and a fault is a step such as a crash. A model's bounds, such as
  * a maximum epoch, can make the goal unreachable. Such a state is "excused", and is no violation. For example, once the
- * allowed elections are used up, a state with a leader is a `last try`, and one without is `over`.
+ * allowed elections are used up, a state with a leader is a `last try`, and one without has the waiver `no election`.
  *
  * Example of a log: `~4, 7, 9, ~7, goalMark, 9` says that state 4 leads to 7 and 9, and that 7 meets the goal and leads to 9.
  */
+import { allWaivers, type Waiver } from '../coverage/waivers.js'
 
 const chunkBits = 16
 const wordsInChunk = 1 << chunkBits
 /** The goal holds in the state. */
 const goalMark = 0x7fffffff
-/** The model's bounds allow no further attempt to reach the goal, so the state is excused. */
-const overMark = goalMark - 1
 /** The bounds allow only the current attempt, so a path to an excused state is enough. */
-const lastTryMark = goalMark - 2
+const lastTryMark = goalMark - 1
 /** The goal holds, and all requests of clients are served. */
-const doneMark = goalMark - 3
-/** The smallest mark. */
-const firstMark = doneMark
-const marks = { goal: goalMark, done: doneMark, over: overMark, 'last try': lastTryMark } as const
+const doneMark = goalMark - 2
+/** The smallest mark. Each waiver has one, from here up to `doneMark`. */
+const firstMark = doneMark - allWaivers.length
 
 /** What a state means for the goal. */
-export type Mark = keyof typeof marks
+export type Mark = 'goal' | 'done' | 'last try' | Waiver
+
+const marks = {
+  goal: goalMark,
+  done: doneMark,
+  'last try': lastTryMark,
+  ...Object.fromEntries(allWaivers.map((waiver, at) => [waiver, firstMark + at])),
+} as Readonly<Record<Mark, number>>
+const notAskedMark = marks['not asked']
+const isWaiver = (mark: number): boolean => mark >= firstMark && mark < doneMark
 
 const names = new Map(Object.entries(marks).map(([name, word]) => [word as number, name as Mark]))
 
 /**
  * The states that {@link EdgeLog.reach} looks for. `goal`: those with a path to the goal. `last try`: those that the bounds
- * excuse. `standstill`: of the remaining states, those without a successor.
+ * excuse. `not asked`: those outside the goal's `from`. `standstill`: of the remaining states, those without a successor.
  */
-export type Aim = 'goal' | 'last try' | 'standstill'
+export type Aim = (typeof passingAims)[number] | 'standstill'
+
+/** The aims that let a state pass, in their order. `not asked` is last, so that it excuses no state that leads there. */
+export const passingAims = ['goal', 'last try', 'not asked'] as const
 
 /** The values that {@link EdgeLog.reach} writes into `results`, where 0 means undecided. An excused state gets `reachesGoal` too. */
 export const reachesGoal = 1
@@ -44,6 +54,8 @@ const noResults = new Uint8Array(0)
 
 /** One thread's records, in chunks of a fixed size. */
 export class EdgeLog {
+  /** The waivers of the states that {@link reach} has let pass without a path to the goal. */
+  readonly waived = new Set<Waiver>()
   private chunks: Int32Array[] = []
   private length = 0
   /** The state whose record is being written. */
@@ -145,6 +157,7 @@ export class EdgeLog {
         if (results[~word] === 0 && isMatch) {
           results[~word] = aim === 'standstill' ? atStandstill : reachesGoal
           found++
+          if (isWaivedBy(aim, mark)) this.waived.add(allWaivers[mark - firstMark]!)
         }
         if (results[~word] === reachesGoal) keptFrom = recordEnd
         recordEnd = keptFrom
@@ -166,7 +179,11 @@ export class EdgeLog {
 }
 
 function meetsAim(aim: Exclude<Aim, 'standstill'>, mark: number, hasReachingSuccessor: boolean): boolean {
-  return aim === 'goal'
-    ? mark === goalMark || mark === doneMark || hasReachingSuccessor
-    : mark === overMark || (mark === lastTryMark && hasReachingSuccessor)
+  if (aim === 'goal') return mark === goalMark || mark === doneMark || hasReachingSuccessor
+  // A last try may lead through states outside the goal's `from`.
+  const passesOn = aim === 'last try' && (mark === lastTryMark || mark === notAskedMark)
+  return isWaivedBy(aim, mark) || (passesOn && hasReachingSuccessor)
 }
+
+const isWaivedBy = (aim: Aim, mark: number): boolean =>
+  isWaiver(mark) && aim === (mark === notAskedMark ? 'not asked' : 'last try')

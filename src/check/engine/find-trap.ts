@@ -8,8 +8,14 @@ import { TupleTable } from '../values/int-tables.js'
 /** The largest trap that walks can show. */
 export const maxTrapStates = 1000
 
-/** Whether the loaded state meets the goal, or the bounds allow no further attempt. */
-export const isGoalOrExcused = (space: Space): boolean => space.atGoal() || space.excuse() === 'over'
+/** Whether the loaded state meets the goal, or need not reach it. The space records the reason, for the verdict. */
+export function isGoalOrExcused(space: Space): boolean {
+  if (space.atGoal()) return true
+  const excuse = space.excuse()
+  if (excuse === null || excuse === 'last try') return false
+  space.waivedInWalks.add(excuse)
+  return true
+}
 
 /** The number of states that follow `start` without a fault, if they are a trap. Null if they aren't, or are more than `max`. */
 export function findTrap(space: Space, start: Int32Array, max = maxTrapStates): number | null {

@@ -9,19 +9,12 @@
  */
 import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
-import { type Aim, atStandstill, reachesGoal } from './edge-log.js'
+import { atStandstill, passingAims, reachesGoal } from './edge-log.js'
 import { depthOf } from './path-to-state.js'
 import { sharedMemory } from './shared-counters.js'
 import type { AnyModel } from '../model/space.js'
 import { noParent, type VisitedSet } from './visited.js'
 import type { PoolWorker } from './worker.js'
-
-/**
- * The `goal` search marks the states that reach the goal. The `last try` search gives the same mark to those that miss it
- * only because the model is bounded. For example, the leader of the last election that the bounds allow gives up. A real
- * ensemble would elect again, so this is no violation.
- */
-const aims: readonly Aim[] = ['goal', 'last try']
 
 /** States that can't reach the goal without faults. */
 interface DeadEnds {
@@ -38,7 +31,7 @@ export async function unreachableStates(
   withStandstill = false,
 ): Promise<DeadEnds | null> {
   const marks = new Uint8Array(sharedMemory(visitedSet.capacity))
-  for (const aim of aims)
+  for (const aim of passingAims)
     for (let found = 1; found > 0;) {
       const marked = await Promise.all(workers.map((worker) => worker.reach(marks, aim)))
       found = marked.reduce((sum, each) => sum + each, 0)

@@ -6,7 +6,7 @@
  * liveness check: every state must have a path to the model's goal, such as an established leader. It uses `reach` and
  * `hasServedAllRequests`.
  */
-import type { CoverageSummary } from '../coverage/coverage.js'
+import { type CoverageSummary, withWaived } from '../coverage/coverage.js'
 import type { Aim } from './edge-log.js'
 import { Explorer, type ExplorerOptions, type Queue, type Report, type Thread } from './explorer.js'
 import { BatchPacker, type StateBatch, BatchUnpacker } from './state-batch.js'
@@ -87,9 +87,9 @@ export class ExplorerWorker {
     this.explorer.receive(new BatchUnpacker(this.space).unpack(batch), which)
   }
 
-  /** The transitions taken. */
+  /** The transitions taken, and the waivers that the liveness check has needed so far. */
   covered(): CoverageSummary {
-    return this.space.coverage()
+    return withWaived(this.space.coverage(), this.explorer.edges.waived)
   }
 
   /** The edges of the state graph that this worker has logged for the liveness check. */
@@ -109,11 +109,12 @@ export class ExplorerWorker {
 
   /**
    * One pass of the liveness check over this worker's edges. It discards the edges that it no longer needs. The
-   * coordinator goes through the aims in this order, and repeats the first two until no worker marks a new state:
+   * coordinator goes through the aims in this order, and repeats the first three until no worker marks a new state:
    * 1. `goal` marks the states where the goal holds, or that have a marked successor.
    * 2. `last try` marks the states that miss the goal only because the model is bounded. For example, the leader of the
    *    last election that the bounds allow gives up. A real ensemble would elect again, so this is no violation.
-   * 3. `standstill` finds dead ends among the remaining states, which are violations, for the counterexample.
+   * 3. `not asked` marks the states outside the goal's `from`.
+   * 4. `standstill` finds dead ends among the remaining states, which are violations, for the counterexample.
    * @param results the marks: one byte for each visited state, shared by all workers
    * @returns the number of newly marked states
    */

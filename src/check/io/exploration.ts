@@ -3,7 +3,7 @@
  * (the frontier) at a time. This class grows the table of visited states, writes checkpoints, and collects the result.
  */
 import { balanceWorkers } from '../engine/balance-workers.js'
-import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll, withWaived } from '../coverage/coverage.js'
 import type { PoolWorker } from '../engine/worker.js'
 import type { Counterexample } from '../model/counterexample.js'
 import { writeCheckpoint } from './checkpoint-files.js'
@@ -92,9 +92,11 @@ export class Exploration {
       while (this.waiting > 0 && !this.isOver()) await this.level()
       if (this.endless !== null) return this.result([this.endless], this.coveredBefore)
       if (this.stopped === null || this.stopped === interrupted) await this.save()
+      // Rebuilding a path takes transitions too, which must not count.
       const summary = await this.covered()
       const violations = [...this.findings.values()].map((finding) => explain(this.explored(), finding))
-      return this.result([...violations, ...(await this.checkGoal())], summary)
+      violations.push(...(await this.checkGoal()))
+      return this.result(violations, withWaived(summary, (await this.covered()).waived ?? []))
     } finally {
       endWatch()
       clearInterval(timer)

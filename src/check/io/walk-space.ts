@@ -10,7 +10,7 @@ import { loopFrom } from '../engine/loop-from.js'
 import { minimize } from '../engine/minimize.js'
 import { confirmed } from '../replay/confirmed.js'
 import { type Verdict, verdictOfWalks } from '../engine/verdict.js'
-import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll, withWaived } from '../coverage/coverage.js'
 import {
   counterAt,
   generatedStates,
@@ -209,7 +209,7 @@ export async function takeWalks(
   }
   return {
     met: [...met.values()],
-    covered: space.coverage(),
+    covered: withWaived(space.coverage(), space.waivedInWalks),
     walked: rare?.walked() ?? {},
     isCut: walker.generated >= maxSteps,
   }

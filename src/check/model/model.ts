@@ -5,6 +5,7 @@
 import type { Coverage } from '../coverage/coverage.js'
 import type { RecipePicture } from './recipe-picture.js'
 import type { ShownState } from './shown.js'
+import type { Waiver } from '../coverage/waivers.js'
 
 /** @deprecated Use {@link StepDescription}. */
 export type Told = StepDescription
@@ -148,9 +149,10 @@ export interface Vocabulary<State, Action> {
 
 /**
  * Why the goal need not be reachable. `over`: the bounds allow no attempt. `last try`: they allow only the current one,
- * so reaching `over` is enough. All successors of a `last try` are one too, or `over`.
+ * so reaching `over` is enough. All successors of a `last try` are one too, or `over`. The built-in models name
+ * their reason in place of `over`. `not asked` exempts a state, but reaching it is not enough for a `last try`.
  */
-export type Excuse = 'over' | 'last try'
+export type Excuse = Waiver | 'last try'
 
 /** A bounded liveness property: from every reachable state, some path without faults leads to a state that holds. */
 export interface Goal<State, Action> {

@@ -6,6 +6,7 @@
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import { type Hashes, SlotHashes } from '../values/fingerprint.js'
 import type { Excuse, Model } from './model.js'
+import type { Waiver } from '../coverage/waivers.js'
 
 export type AnyModel = Model<unknown, unknown>
 
@@ -74,6 +75,9 @@ export abstract class Space {
   abstract readonly reductions: readonly string[]
   /** Names of the kinds of steps seen so far, by number. */
   abstract readonly kinds: readonly string[]
+
+  /** The reasons for which walks have stopped looking for the goal. */
+  readonly waivedInWalks = new Set<Waiver>()
 
   /** Whether fingerprints are computed. Random walks don't need them. */
   hasFingerprints = true

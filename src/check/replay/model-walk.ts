@@ -1,4 +1,5 @@
 /** An interpreter for replaying counterexamples: steps an unencoded model through given actions, and describes each step. */
+import { isOver } from '../coverage/waivers.js'
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Counterexample, ModelRequest, PathStep, Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown } from '../model/findings.js'
@@ -161,13 +162,14 @@ export class ModelWalk<State = unknown, Action = unknown> {
     // An initial state must reach the stricter `isDone`: the goal holds, and all client requests are served.
     const isFirst = model.initial().some((state) => canonical(state) === canonical(from))
     const holds = isFirst && goal.isDone !== undefined ? goal.isDone : goal.holds
-    // If the bounds already limit the attempts, such as elections, it is enough to use them up (`over`).
-    const mayEndOver = (goal.excuse?.(from) ?? null) !== null
+    // If the bounds already limit the attempts, such as elections, it is enough to use them up.
+    const excuse = goal.excuse?.(from) ?? null
+    if (excuse === 'not asked') return 'found'
     const seen = new Set([canonical(from)])
     // Depth first, because in a large model the goal is many steps away, and most paths lead there.
     const stack = [from]
     for (let state = stack.pop(); state !== undefined; state = stack.pop()) {
-      if (holds(state) || (mayEndOver && goal.excuse?.(state) === 'over')) return 'found'
+      if (holds(state) || (excuse !== null && isOver(goal.excuse!(state)))) return 'found'
       if (seen.size > max) return 'given up'
       for (const action of model.actions(state)) {
         if (goal.isFault(action, state)) continue

@@ -19,6 +19,7 @@ import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
 import { formatWithinProof, type ProofComparison } from '../proof/within-proof.js'
 import type { UncheckedParts } from '../model/model-options.js'
+import { type Waiver, waivers } from '../coverage/waivers.js'
 import type { Look } from '../../base/text/colors.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 import { formatAdvice, type UpgradeAdvice } from '../upgrade/upgrade-advice.js'
@@ -182,6 +183,7 @@ export function summaryRows(
       result.verdict === 'found nothing' &&
         'goals in most states: walks check them only where they halt or circle',
     ],
+    ['waived', result.covered.waived && formatWaived(result.covered.waived)],
     ...(result.covered.excused ?? []).map((each) => ['excused', formatExcused(each)] as const),
     ['elsewhere', elsewhere && formatElsewhere(elsewhere)],
     ['not run', notRun.length > 0 && formatNotRun(notRun, runnable)],
@@ -197,6 +199,9 @@ function formatWithoutFaults({ verdict, distinct }: NonNullable<ResultAdditions[
     ? 'not explored yet: this happens without any'
     : `explored first without: ${verdict}, ${amount(distinct)} states; then with them`
 }
+
+const formatWaived = (waived: readonly Waiver[]): string =>
+  `the goal is not required where ${waived.map((each) => waivers[each]).join('; nor where ')}`
 
 const formatExcused = (difference: ExcusedDifference): string =>
   `${difference.rule}: ${formatDecisions(difference)}. Example: ${difference.example}`

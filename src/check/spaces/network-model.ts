@@ -2,6 +2,7 @@
  * The reference semantics of a `Network` (processes, channels, and an environment called the world), as an unoptimized `Model`.
  * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
+import { excuseFor } from '../coverage/waivers.js'
 import { canonical, deedOf, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, StepDescription, ToldMessage, TracedEvent } from '../model/model.js'
 import { channelName, formatPart } from '../model/changes.js'
@@ -194,9 +195,10 @@ export function networkModel<Local, Event, Message, World, Note, View>(
             name: goal.name,
             holds: (state: State) => goal.ofAll?.holds(state) ?? goal.holds(state.world, viewsOf(state)),
             excuse: (state: State) =>
-              goal.ofAll?.from(state) === false
-                ? 'over'
-                : (goal.excuse?.(state.world, viewsOf(state)) ?? null),
+              excuseFor(
+                goal.ofAll?.from(state) !== false,
+                goal.excuse?.(state.world, viewsOf(state)) ?? null,
+              ),
             ...(lacks && { lacks: (state: State) => lacks(state.world, viewsOf(state)) }),
             ...(isDone && { isDone: (state: State) => isDone(state.world, viewsOf(state)) }),
             isFault: (action: Action, state: State) =>

@@ -5,6 +5,7 @@
  */
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
+import { excuseFor } from '../coverage/waivers.js'
 import type { Excuse } from '../model/model.js'
 import type { AnyModel, Components, SuccessorCallback, Space } from '../model/space.js'
 import { type Hashes, mixLow } from '../values/fingerprint.js'
@@ -16,15 +17,7 @@ import { NetworkRow } from './network-row.js'
 import { refusal } from './network-tables.js'
 import type { AnyNetwork, NetworkValues } from './network-values.js'
 import { NetworkVerdicts } from './network-verdicts.js'
-import {
-  doneFlag,
-  endFlag,
-  enduresFlag,
-  goalFlag,
-  lastTryFlag,
-  type NumberedWorldStep,
-  overFlag,
-} from './world-steps.js'
+import { doneFlag, endFlag, enduresFlag, excuseIn, goalFlag, type NumberedWorldStep } from './world-steps.js'
 import type { NetworkSymmetry } from './network-symmetry.js'
 
 /** Options for comparisons in tests. */
@@ -133,9 +126,8 @@ export class NetworkSpace extends NetworkRow {
   }
 
   excuse(): Excuse | null {
-    const flags = this.worldFlags()
-    if (this.network.goal?.ofAll?.from(this.tables.everythingIn(this.current)) === false) return 'over'
-    return flags & overFlag ? 'over' : flags & lastTryFlag ? 'last try' : null
+    const isAsked = this.network.goal?.ofAll?.from(this.tables.everythingIn(this.current)) !== false
+    return excuseFor(isAsked, excuseIn(this.worldFlags()))
   }
 
   mayEnd(): boolean {

@@ -1,4 +1,5 @@
 /** The base class of `ModelSpace` and `RecipeSpace`: delegates the checker's liveness and deadlock queries to the unencoded (`plain`) model. */
+import { excuses } from '../coverage/waivers.js'
 import type { Excuse } from '../model/model.js'
 import { type AnyModel, Space } from '../model/space.js'
 
@@ -16,7 +17,9 @@ export abstract class PlainSpace extends Space {
   }
 
   excuse(): Excuse | null {
-    return this.plain.goal?.excuse?.(this.before) ?? null
+    // A user's function may return anything, and only a known excuse counts.
+    const excuse = this.plain.goal?.excuse?.(this.before) ?? null
+    return excuses.includes(excuse) ? excuse : null
   }
 
   mayEnd(): boolean {

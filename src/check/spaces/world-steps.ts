@@ -3,6 +3,8 @@
  * "overview": the interned tuple of the world and its view of each process.
  */
 import { deedOf } from '../values/canonical.js'
+import type { Excuse } from '../model/model.js'
+import { excuses } from '../coverage/waivers.js'
 import type { WorldStep } from '../model/network.js'
 import { Column, Pool, TupleTable } from '../values/int-tables.js'
 import type { Part } from '../model/in-parts.js'
@@ -10,15 +12,16 @@ import { readOf, watched } from '../values/watched.js'
 import type { NetworkValues } from './network-values.js'
 
 /**
- * A state's flags for the liveness check. `goal`: the goal holds. `end`: having no successor is no deadlock. `over`, `lastTry`:
- * the bounds allow no further, or only the current, attempt. `done`: all requests are served. `endures`: no repair may be needed.
+ * A state's flags for the liveness check. `goal`: the goal holds. `end`: having no successor is no deadlock.
+ * `done`: all requests are served. `endures`: no repair may be needed. The higher bits hold the number of its excuse.
  */
 export const goalFlag = 1
 export const endFlag = 2
-export const overFlag = 4
-export const lastTryFlag = 8
-export const doneFlag = 16
-export const enduresFlag = 32
+export const doneFlag = 4
+export const enduresFlag = 8
+const excuseShift = 4
+
+export const excuseIn = (flags: number): Excuse | null => excuses[flags >> excuseShift] ?? null
 
 /** A step of the world, with interned ids for its values. */
 export interface NumberedWorldStep {
@@ -85,7 +88,7 @@ export class CachedWorldSteps {
       (goal?.isDone?.(world, views) ? doneFlag : 0) |
       (mayEnd?.(world, views) ? endFlag : 0) |
       (goal?.endures?.(world, views) ? enduresFlag : 0) |
-      (excuse === 'over' ? overFlag : excuse === 'last try' ? lastTryFlag : 0)
+      (Math.max(0, excuses.indexOf(excuse)) << excuseShift)
     )
   }
 

@@ -22,7 +22,7 @@ export interface ElectionBounds extends ElectionSetup {
   readonly crashes: number
   /** How often a server may lose its connection to a working leader. */
   readonly lapses: number
-  /** The number of established leaders. */
+  /** The number of established leaders. A leader that must replace old votes comes on top. */
   readonly epochs: number
 }
 
@@ -48,24 +48,36 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
     (world, views) => network.worldSteps(world, views).filter((each) => mayBegin(each, views)),
   ]
   const withinRounds = { ...network, worldSteps }
+  /**
+   * Whether a server has settled on a leader with a vote of an earlier epoch, as after that leader's restart. Only the leader's
+   * new epoch replaces such a vote, so the bounds allow it even if no epoch is left. It happens once in a role, which is finite.
+   */
+  function hasOldVote(
+    leader: number,
+    { histories, synchronized }: ElectionWorld,
+    views: readonly ElectionView[],
+  ): boolean {
+    const isOld = (view: ElectionView): boolean =>
+      !isLooking(view) &&
+      view.vote?.leader === network.servers[leader]!.sid &&
+      view.vote.peerEpoch < histories[leader]!.peerEpoch
+    return synchronized?.[leader] !== true && views.some(isOld)
+  }
+  function costOf(
+    { action }: ElectionWorldStep,
+    views: readonly ElectionView[],
+    world: BoundedElectionWorld,
+  ): Cost | null {
+    const isFree =
+      action.type === 'establish' && world.left.epochs === 0 && hasOldVote(action.process, world, views)
+    return isFree ? null : (costs[action.type] ?? null)
+  }
   return {
     ...network,
-    ...withinBudget(withinRounds, { crashes, lapses, epochs }, ({ action }) => costs[action.type] ?? null),
+    ...withinBudget(withinRounds, { crashes, lapses, epochs }, costOf),
     /** Whether a server would look again but has no rounds left: a limit of the bounds, not of the protocol. */
     isCutOff: (views: readonly ElectionView[]): boolean =>
       views.some(({ round }, process) => round >= rounds && network.hasCause(process, views)),
-    /** Whether a leader would replace an old vote for it by establishing its epoch, but the bounds have no epoch left. */
-    lacksEpoch: (
-      { left, histories, synchronized }: BoundedElectionWorld,
-      views: readonly ElectionView[],
-    ): boolean =>
-      left.epochs === 0 &&
-      views.some((view) => {
-        const leader = network.servers.findIndex(({ sid }) => sid === view.vote?.leader)
-        if (leader === -1 || isLooking(view) || views[leader]!.value !== 'leading' || synchronized?.[leader])
-          return false
-        return view.vote!.peerEpoch < histories[leader]!.peerEpoch
-      }),
     /** Whether a quorum is up, so that the other servers may stay down. */
     endures: (views: readonly ElectionView[]): boolean =>
       isQuorumOfAll(

@@ -29,14 +29,14 @@ export function withinBudget<
 >(
   network: WorldFunctions<Local, World, View, Note, Step>,
   budget: Budget<Kind>,
-  costOf: (step: Step, views: readonly View[]) => Kind | null,
+  costOf: (step: Step, views: readonly View[], world: BudgetedState<World, Kind>) => Kind | null,
 ) {
   type Known = BudgetedState<World, Kind>
   type KnownStep = Step & { readonly world: Known }
 
   function affordable(step: Step, world: Known, views: readonly View[]): KnownStep | null {
     const { left } = world
-    const cost = costOf(step, views)
+    const cost = costOf(step, views, world)
     if (cost === null) return { ...step, world: withLeft(step.world, world) }
     if (left[cost] === 0) return null
     return { ...step, world: { ...step.world, left: { ...left, [cost]: left[cost] - 1 } } }

@@ -129,11 +129,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
       endures: (_, views) => network.endures(views),
       // The first server to settle in the last round is cut off until others follow, so nearly every state leads to an excuse.
       excuse: (world, views) =>
-        network.isCutOff(views) || network.lacksEpoch(world, views)
-          ? 'over'
-          : network.isFresh(world, views)
-            ? null
-            : 'last try',
+        network.isCutOff(views) ? 'no round' : network.isFresh(world, views) ? null : 'last try',
     },
     mayEnd: () => true,
     tell(process, _, event, step) {

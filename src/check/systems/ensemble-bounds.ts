@@ -120,11 +120,11 @@ export function costOf({ action }: { readonly action: WorldAction }, views: read
 
 /** Why the goal may be unreachable: without elections left, a lost leader has no successor. */
 export function excuseWithoutElections(
-  { left }: BudgetedWorld,
+  { left }: { readonly left: Budget<'elections'> },
   views: readonly View[],
-): 'over' | 'last try' | null {
+): 'no election' | 'last try' | null {
   if (left.elections > 0) return null
-  return views.some(({ life }) => life === 'leading') ? 'last try' : 'over'
+  return views.some(({ life }) => life === 'leading') ? 'last try' : 'no election'
 }
 
 /** Whether the goal holds and all writes that the bounds allow were committed. */

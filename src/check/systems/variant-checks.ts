@@ -244,7 +244,7 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
             rule: variantGoal.rule,
             name: variantGoal.name,
             holds: (state) => variantGoal.holds(...of(state)),
-            excuse: (state) => (variantGoal.from(...of(state)) ? null : 'over'),
+            excuse: (state) => (variantGoal.from(...of(state)) ? null : 'not asked'),
             isFault: (action, state) => goal?.isFault(action, state) ?? false,
           },
         }),

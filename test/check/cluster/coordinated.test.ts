@@ -63,6 +63,7 @@ const summary = ({ verdict, generated, distinct, depth, levels, exhausted, cover
   depth,
   levels,
   exhausted,
+  waived: covered.waived,
   taken: covered.transitions.filter(({ taken }) => taken > 0).length,
 })
 
@@ -77,6 +78,13 @@ test('the result of three processes is that of one', async (t) => {
   t.true(result.cluster!.travelled > 0 && result.cluster!.travelled <= 2 * result.distinct)
   t.true(result.cluster!.waiting > 0 && result.cluster!.waiting < 1)
   t.like(await Promise.all(ends), [{ verdict: 'holds' }, { verdict: 'holds' }, { verdict: 'holds' }])
+})
+
+test('the result names the excuses that a process has used', async (t) => {
+  const bounds = { servers: 2, epochs: 1, transactions: 0, crashes: 1 }
+  const { start, coordinate } = cluster({ model: 'ensemble', bounds }, 2)
+  void [0, 1].map((number) => start(number))
+  t.deepEqual((await coordinate()).covered.waived, ['no election'])
 })
 
 test('a counterexample is as short as that of one process', async (t) => {

@@ -108,7 +108,7 @@ function tries(isDoomed: boolean): Model<string, string> {
 
 test('a goal that the bounds cut off is excused only for the last try', async (t) => {
   const able = await check(modelSpace(tries(false)), { request })
-  t.is(able.verdict, 'holds')
+  t.like(able, { verdict: 'holds', covered: { waived: ['over'] } })
   const { violations } = await check(modelSpace(tries(true)), { request })
   t.is(violations[0]?.violation.kind, 'goal')
   t.is(violations[0]?.steps.length, 0)

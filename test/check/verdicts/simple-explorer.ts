@@ -111,8 +111,12 @@ function outOfReach(
   spread(goal.holds, () => true)
   // What the bounds cut off is no fault of the protocol.
   spread(
-    (state) => goal.excuse(state) === 'over',
-    (state) => goal.excuse(state) === 'last try',
+    (state) => ![null, 'last try', 'not asked'].includes(goal.excuse(state)),
+    (state) => goal.excuse(state) !== null,
+  )
+  spread(
+    (state) => goal.excuse(state) === 'not asked',
+    () => false,
   )
   const isDone = [...states.values()].some(({ state }) => goal.isDone(state))
   const stuck = [...states].filter(([key]) => !hopeful.has(key))

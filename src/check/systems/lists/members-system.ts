@@ -14,7 +14,7 @@ import { allOf, type Procedure } from '../../../../spec/reconfiguration/procedur
 import { type BoundOptions, type BoundValues, withDefaults } from '../../model/model-options.js'
 import type { Network, Step } from '../../model/network.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
-import { costOf } from '../ensemble-bounds.js'
+import { costOf, excuseWithoutElections } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
@@ -77,7 +77,7 @@ export function members(
     ...fromRest({ ...network, ...bounded, tell }, starts),
     goal: {
       ...network.goal,
-      excuse: ({ left }: WorldWithBudget) => (messages && left.elections === 0 ? 'over' : null),
+      excuse: (world, views) => (messages ? excuseWithoutElections(world, views) : null),
     },
     stages: { ...ensembleStages, begin: 'opening', operate: 'story' },
     cameTo,

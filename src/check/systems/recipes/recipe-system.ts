@@ -281,9 +281,11 @@ export function recipeModel<Context>(
             rule: goal.rule,
             name: goal.name,
             holds: (state) => state.broken.length > 0 || goal.holds(state),
-            // Without calls left, a goal that needs one is out of reach.
-            excuse: ({ clients: all }) =>
-              goal.calls !== undefined && all.every(({ left }) => left === 0) ? 'over' : null,
+            // Without calls left, a goal that needs one is out of reach. But the last calls must not all hang.
+            excuse({ clients: all }) {
+              if (goal.calls === undefined || all.some(({ left }) => left !== 0)) return null
+              return all.some(({ value }) => value === idle.value) ? 'no call' : 'last try'
+            },
             isFault: (step) =>
               step.kind === 'call'
                 ? !goal.calls?.includes(step.call)

@@ -2,6 +2,7 @@
 import type { Members, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import { quorumsOf } from '../../../../spec/broadcast/ensemble-quorums.js'
+import { activeOf } from '../../../../spec/broadcast/members.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
@@ -15,6 +16,7 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
 import { InputError } from '../../model/input-error.js'
 import type { Network } from '../../model/network.js'
+import { canonical } from '../../values/canonical.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf, withAllWrites } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
@@ -140,13 +142,15 @@ export function reconfiguration(
 function excuse(world: WorldWithBudget & RestartingWorld, views: readonly OwnView[]) {
   const { plan, retired = [], left } = world
   // RECONFIGURATION-84 makes an override safe, but the servers may need further ones to agree on a leader.
-  if (plan === 'override') return 'over'
+  if (plan === 'override' && new Set(views.map(listsOf)).size > 1)
+    return views.some(({ life }) => life === 'leading') ? 'last try' : 'no override'
   // Each remaining restart may cause an election, and so may the last one.
   const restarts = views.filter(({ knows }, at) => knows.version !== 0 && !retired.includes(at + 1)).length
-  return plan === 'static' && restarts > 0 && left.elections <= restarts
-    ? 'over'
-    : excuseWithoutElections(world, views)
+  const mayRunOut = plan === 'static' && restarts > 0 && left.elections <= restarts
+  return excuseWithoutElections(world, views) ?? (mayRunOut ? 'last try' : null)
 }
+
+const listsOf = ({ knows }: OwnView): string => canonical([activeOf(knows), knows.pending ?? null])
 
 const operatorStages = {
   edit: 'story',
