@@ -29,6 +29,8 @@ export interface Variant {
   readonly machines: Readonly<Record<string, Change>>
   /** The version that old servers run during a rolling upgrade (default: the spec). Both are changes of the spec. */
   readonly from?: Variant
+  /** For a variant in `from`: the new fields of transactions and votes that it stores and passes on. It drops all others. */
+  readonly keeps?: readonly string[]
   /** Other quorums than majorities, for leaders, elections and invariants. */
   readonly quorums?: QuorumRules
   /** Its own invariants. */

@@ -77,6 +77,7 @@ function readVariant(value: unknown, path: string): Variant {
     'bounds',
     'machines',
     'from',
+    'keeps',
     'quorums',
     'invariants',
     'stepInvariants',
@@ -102,6 +103,7 @@ function readVariant(value: unknown, path: string): Variant {
     stepInvariants = [],
     goals = [],
     replaces = [],
+    keeps = [],
   } = value
   if (typeof id !== 'string' || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id))
     return wrong('id', 'lower-case words joined by dashes, such as fewer-acks', id)
@@ -110,6 +112,8 @@ function readVariant(value: unknown, path: string): Variant {
     return wrong('forbidden', 'a list of rule ids', forbidden)
   if (!Array.isArray(replaces) || !replaces.every((rule) => typeof rule === 'string'))
     return wrong('replaces', 'a list of rule ids', replaces)
+  if (!Array.isArray(keeps) || !keeps.every((name) => typeof name === 'string'))
+    return wrong('keeps', 'a list of field names', keeps)
   if (!Array.isArray(invariants)) return wrong('invariants', 'a list of invariants', invariants)
   invariants.forEach((invariant: unknown, at) => checkInvariant(invariant, `invariants[${at}]`, wrong))
   if (!Array.isArray(stepInvariants)) return wrong('stepInvariants', 'a list of invariants', stepInvariants)

@@ -2,14 +2,18 @@
  * An old server drops the fields of transactions and votes that it doesn't know. Apache parses both, and writes them again from
  * the fields of its own version.
  */
-import { Random } from '../../base/random/random.js'
-import { networkModel } from '../spaces/network-model.js'
+import type { Variant } from '../../../spec/variants/variant.js'
+import { MachineFailure } from '../coverage/pure-steps.js'
 import { isFields } from '../values/canonical.js'
-import { type ServerEvent, serverIn, type ServerNetwork } from './versions.js'
+import { serverIn, type ServerNetwork } from './versions.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const specFields = ['zxid', 'request', 'members', 'leader', 'peerEpoch']
+/** The fields of a transaction or a vote that the spec doesn't have. */
+function addedTo(record: Fields): readonly string[] {
+  const ofSpec = 'request' in record ? ['zxid', 'request', 'members'] : ['zxid', 'leader', 'peerEpoch']
+  return Object.keys(record).filter((name) => !ofSpec.includes(name))
+}
 
 /** Whether a value is a transaction or a vote. */
 const isRecord = (value: unknown): value is Fields =>
@@ -34,56 +38,30 @@ function mapWithin<Value>(value: Value, replace: (record: Fields) => Fields): Va
   ) as Value
 }
 
-/** The old version's model. @param isVariant whether its machines may know more fields than the spec's */
-export function withDroppedFields(network: ServerNetwork, isVariant: boolean): ServerNetwork {
-  let known: ReadonlySet<string> | undefined
+/** The old version's model. A variant's machines copy every field, so only its `keeps` can tell which ones it knows. */
+export function withDroppedFields(network: ServerNetwork, version: Variant | undefined): ServerNetwork {
+  const keeps = version === undefined ? [] : version.keeps
   return {
     ...network,
     step(process, local, event) {
       // The step sees the new fields, so that `from` can describe a reaction to them.
       const step = network.step(process, local, event)
-      const found = new Set<string>()
+      const unknown = new Set<string>()
       // After a rollback, the disk has the new version's transactions.
       mapWithin(event.type === 'START' ? serverIn(local) : event, (record) => {
-        for (const name of Object.keys(record)) if (!specFields.includes(name)) found.add(name)
+        for (const name of addedTo(record)) if (!keeps?.includes(name)) unknown.add(name)
         return record
       })
-      if (step === null || found.size === 0) return step
-      known ??= isVariant ? findKnownFields(network) : new Set()
-      const isKept = ([name]: readonly [string, unknown]) => !found.has(name) || known!.has(name)
-      const drop = (record: Fields) => Object.fromEntries(Object.entries(record).filter(isKept))
+      if (step === null || unknown.size === 0) return step
+      function drop(record: Fields): Fields {
+        const dropped = addedTo(record).filter((name) => unknown.has(name))
+        if (dropped.length > 0 && keeps === undefined)
+          throw new MachineFailure(
+            `from needs keeps: ['${dropped[0]}'] if it stores this field, or else keeps: []`,
+          )
+        return Object.fromEntries(Object.entries(record).filter(([name]) => !dropped.includes(name)))
+      }
       return { ...step, local: mapWithin(step.local, drop), sends: mapWithin(step.sends, drop) }
     },
   }
-}
-
-const probe = { walks: 40, steps: 150 }
-
-/** The fields that a version sends or asks for, in seeded walks of its own servers. Every second walk has no fault. */
-function findKnownFields(network: ServerNetwork): ReadonlySet<string> {
-  const known = new Set<string>()
-  function watch(record: Fields): Fields {
-    for (const name of Object.keys(record)) known.add(name)
-    return new Proxy(record, {
-      get: (target, name) => (known.add(String(name)), Reflect.get(target, name)),
-      has: (target, name) => (known.add(String(name)), Reflect.has(target, name)),
-    })
-  }
-  const model = networkModel({
-    ...network,
-    step: (process, local, event: ServerEvent) => network.step(process, local, mapWithin(event, watch)),
-  })
-  const random = new Random(1)
-  for (let walk = 0; walk < probe.walks; walk++) {
-    let state = model.initial()[0]!
-    for (let step = 0; step < probe.steps; step++) {
-      const from = state
-      const actions = model
-        .actions(from)
-        .filter((action) => walk % 2 === 1 || !model.goal?.isFault?.(action, from))
-      if (actions.length === 0) break
-      state = model.next(from, random.pick(actions))
-    }
-  }
-  return known
 }

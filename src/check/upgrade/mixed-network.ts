@@ -44,7 +44,7 @@ export function mixedNetwork(
     )
   const replaces = [...(variant?.replaces ?? []), ...(variant?.from?.replaces ?? [])]
   const versions = {
-    old: withDroppedFields(buildFor(variant?.from), variant?.from !== undefined),
+    old: withDroppedFields(buildFor(variant?.from), variant?.from),
     changed: buildFor(variant && { ...variant, replaces }),
   }
   const { processes: names, stages, cameTo } = versions.changed

@@ -1,7 +1,16 @@
 /** Finds the parts of a change that no run has mixed with old servers. An order of upgrades says nothing about them. */
-import type { Variant } from '../../../spec/variants/variant.js'
-import { coveredByAll, type CoverageSummary, type TransitionCount } from '../coverage/coverage.js'
+import type { AnyStateMachine } from 'xstate'
+import { varied, type Variant } from '../../../spec/variants/variant.js'
+import { isSameValue } from '../../core/machine/same-value.js'
+import { coveredByAll, type CoverageSummary } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
+import {
+  type DefinedTransition,
+  doTheSame,
+  leadAlike,
+  placeOf,
+  transitionsOf,
+} from '../coverage/transitions-of.js'
 import { changedMachines, type ModelOption, runs } from '../model/model-options.js'
 
 /** The ids of the machines in which the versions differ. That includes changes which only the old version has. */
@@ -25,22 +34,94 @@ export function findUnmixedMachines(variant: Variant, models: readonly ModelOpti
   return ids.length === 0 ? undefined : `no model of this check mixes versions of ${ids.join(', ')}`
 }
 
-/** Names a changed transition that no new server took in these runs, unless they took the same change elsewhere. */
-export function findUnmixedTransition(
-  variant: Variant,
-  covered: readonly CoverageSummary[],
-): string | undefined {
-  const ids = differingMachines(variant)
-  const changed = coveredByAll(covered).transitions.filter(
-    ({ machine, change }) => ids.includes(machine) && (change === 'new' || change === 'changed'),
-  )
-  const unmixed = changed.find((each) => !changed.some((other) => other.taken > 0 && isAlike(each, other)))
-  return unmixed && `no mix of this check reaches the changed transition ${formatTransition(unmixed)}`
+/** A transition of one version, and whether some run took it or behaved differently because of it. */
+type CountedTransition = DefinedTransition & { readonly machine: string; readonly isReached: boolean }
+
+export interface UnreachedTransitions {
+  /** Why these runs can't judge an upgrade; absent if they reached each change. */
+  readonly unmixed?: string
+  /** The number of changed transitions that no run reached, although their changes ran on the same event elsewhere. */
+  readonly assumed: number
 }
 
-/** One replaced guard or action changes every transition that names it, and one inserted transition moves the others on its event. */
-const isAlike = (one: TransitionCount, other: TransitionCount): boolean =>
-  one.machine === other.machine &&
-  (one.event === other.event ||
-    (one.guard !== undefined && one.guard === other.guard) ||
-    one.actions.some((action) => other.actions.includes(action)))
+/** Compares the transitions of the two versions with those that new servers took in these runs. */
+export function findUnreachedTransitions(
+  variant: Variant,
+  machines: readonly AnyStateMachine[],
+  covered: readonly CoverageSummary[],
+): UnreachedTransitions {
+  const counts = coveredByAll(covered).transitions
+  const unreached = machines
+    .filter(({ id }) => counts.some(({ machine }) => machine === id))
+    .flatMap((machine) => {
+      const reached = counts.filter((each) => each.machine === machine.id && (each.taken > 0 || each.differs))
+      const list = (version: Variant | undefined) =>
+        transitionsOf(varied(machine, version)).map((each) => ({
+          ...each,
+          machine: machine.id,
+          isReached: reached.some((other) => placeOf(other) === placeOf(each)),
+        }))
+      return findUnreached(list(variant.from), list(variant))
+    })
+  const first = unreached.find(({ isMixedElsewhere }) => !isMixedElsewhere)?.transition
+  return {
+    ...(first && {
+      unmixed: `no mix of this check reaches the changed transition ${formatTransition(toCount(first))}`,
+    }),
+    assumed: unreached.filter(({ isMixedElsewhere }) => isMixedElsewhere).length,
+  }
+}
+
+const toCount = ({ guard, ...transition }: CountedTransition) => ({
+  ...transition,
+  ...(guard && { guard }),
+  taken: 0,
+})
+
+/**
+ * A new or rewritten transition must be reached itself. A replaced guard or action must run on each event that uses it, in any
+ * state, since it doesn't see the state. For a moved or removed transition, its state must get its event.
+ */
+function findUnreached(before: readonly CountedTransition[], after: readonly CountedTransition[]) {
+  const reached = after.filter(({ isReached }) => isReached)
+  const changed = after
+    .filter(
+      (each) =>
+        !each.isReached && !before.some((was) => placeOf(was) === placeOf(each) && doTheSame(was, each)),
+    )
+    .map((transition) => {
+      const was = before.find((each) => isWrittenAlike(each, transition))
+      const onEvent = reached.filter(({ event }) => event === transition.event)
+      const isMixedElsewhere =
+        was !== undefined &&
+        (was.turn === transition.turn || onEvent.some(({ source }) => source === transition.source)) &&
+        functionsOf(transition).every((each) => [was, ...onEvent].some((other) => uses(other, each)))
+      return { transition, isMixedElsewhere }
+    })
+  const removed = before.filter(
+    (was) =>
+      after.some(({ source }) => source === was.source) &&
+      !after.some((each) => placeOf(each) === placeOf(was)) &&
+      ![...before, ...after].some((each) => each.isReached && isInSameList(each, was)),
+  )
+  return [...changed, ...removed.map((transition) => ({ transition, isMixedElsewhere: false }))]
+}
+
+const isInSameList = (a: DefinedTransition, b: DefinedTransition): boolean =>
+  a.source === b.source && a.event === b.event
+
+/** Whether two transitions differ at most in their position, and in the functions behind their names. */
+const isWrittenAlike = (a: DefinedTransition, b: DefinedTransition): boolean =>
+  isInSameList(a, b) &&
+  a.guard === b.guard &&
+  a.definition.reenter === b.definition.reenter &&
+  leadAlike(a, b)
+
+/** The meanings of a transition's guard and actions. */
+const functionsOf = ({ does: [, , guard, actions] }: DefinedTransition): readonly unknown[] => [
+  guard,
+  ...(actions as readonly unknown[]),
+]
+
+const uses = (transition: DefinedTransition, meaning: unknown): boolean =>
+  functionsOf(transition).some((each) => isSameValue(each, meaning))

@@ -59,7 +59,7 @@ function describeViolation({ kind, name, found }: Violation): string {
   return `the rule "${name}" is violated${isPlain ? `: ${found}` : ''}`
 }
 
-const isOpen = (run: MixedRun | undefined): boolean => run?.result.violations.length === 0
+const isOpen = (run: MixedRun | undefined): boolean => run !== undefined && run.result.verdict !== 'violated'
 
 /** @param broken the run in which some mix has a violation */
 export async function adviseOn(
@@ -114,7 +114,7 @@ async function adviseOnOrder(
 
   // The election keeps nothing on disk. Elsewhere the stop takes the place of crashes and partitions.
   const restarts = trials
-    .filter(({ request }) => request.model === broken.request.model && request.model !== 'election')
+    .filter(({ request }) => request.model !== 'election')
     .map((trial) => ({ ...trial, request: withBounds(trial.request, { crashes: 0, partitions: 0 }) }))
   const offline = await find(distinctTrials(restarts), 'offline')
   const mixed = order

@@ -82,9 +82,12 @@ export function planTrials(
   const main = requests[0]!
   const restart = raise(smallRequest(main, variant), forRestart[main.model]!)
   const small = smallTrials(main, variant).map(({ request }) => request)
-  const explored = [...small, raise(small[0]!, { forwarded: 1 }), restart].map((request) =>
-    keeping(main, request),
-  )
+  const forwarding = raise(small[0]!, { forwarded: 1 })
+  // One voter without faults leaves few enough states for an observer.
+  const observed = (namesServers(variant) || flagged.includes('servers') ? [] : [forwarding])
+    .flatMap((request) => withoutFailover({ request, isWalk: false }))
+    .map(({ request }) => withBounds(raise(request, { observers: 1 }), { servers: 1 }))
+  const explored = [...small, forwarding, restart, ...observed].map((request) => keeping(main, request))
   const cheap = explored.filter(({ bounds }) => Number(bounds['servers']) <= 2)
   const walked = requests.map((request) => {
     const more = {

@@ -11,7 +11,7 @@ import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
 import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
-import { findUnmixedMachines, findUnmixedTransition } from '../../check/upgrade/unmixed-parts.js'
+import { findUnmixedMachines, findUnreachedTransitions } from '../../check/upgrade/unmixed-parts.js'
 import {
   adviseOn,
   type FindObjection,
@@ -21,6 +21,7 @@ import {
   type UpgradeAdvice,
 } from '../../check/upgrade/upgrade-advice.js'
 import { planTrials, smallTrials, withBounds } from '../../check/upgrade/upgrade-trials.js'
+import { specMachines } from '../../check/variants/spec-machines.js'
 import type { Output } from '../terminal/output.js'
 import type { CheckPlan } from './check-plan.js'
 import type { ShownRuns } from './shown-runs.js'
@@ -30,11 +31,14 @@ const smallStates = 50_000
 const corner = { ...oneThread, states: 100_000 }
 const walks = { ...oneThread, walk: true, states: 12_000 }
 
-const assumes =
+const aboutPackets =
   "a server treats an unknown packet as Apache does: it closes a handshake, exits where DIFF, TRUNC or SNAP is due, and ignores it later. Bytes and file formats aren't modelled"
 
 const passes = ({ verdict }: CheckResult): boolean =>
   ['holds', 'not exercised', 'found nothing'].includes(verdict)
+
+const namesOrder = ({ verdict }: UpgradeAdvice): boolean =>
+  ['any order', 'no rollback', 'one order'].includes(verdict)
 
 function withRollout(request: ModelRequest, upgrade: Rollout): ModelRequest {
   const { bounds } = withBounds(request, { lagging: false, ...(fixesLeader(upgrade) && { symmetry: false }) })
@@ -77,7 +81,7 @@ function describeSample(small: ModelRequest, result: CheckResult): UpgradeAdvice
   const where = `${small.bounds['servers']} servers of old and new versions`
   if (result.violations.length > 0)
     return {
-      verdict: 'violated',
+      verdict: result.verdict === 'failed' ? 'not known' : 'violated',
       says: `with ${where}, ${formatHarm({ request: small, result })}; --upgrade shows the steps`,
     }
   const seen = `no ${result.verdict === 'not exercised' ? 'difference' : 'violation'} in ${result.exhausted ? 'all' : 'the first'} ${amount(result.distinct)} states`
@@ -117,21 +121,22 @@ export async function checkUpgrade(
   const broken = await find(trials, true)
   const everyMix = [...done]
   const decisive = broken ?? everyMix.find(({ result }) => result.verdict === 'holds') ?? everyMix[0]!
+  const findUnreached = () =>
+    findUnreachedTransitions(
+      variant,
+      specMachines,
+      done.map((run) => run.result.covered),
+    )
 
   async function decide(): Promise<CheckedUpgrade> {
     const { result } = decisive
-    const findUnmixed = () =>
-      unmixed ??
-      findUnmixedTransition(
-        variant,
-        done.map((run) => run.result.covered),
-      )
+    const findUnmixed = () => unmixed ?? findUnreached().unmixed
     if (result.verdict === 'violated') {
       const withdraw = (part: string) => open(`${part}, and in some mix, ${formatHarm(decisive)}`, 'violated')
       // Even after a stop of all servers, an unmixed machine may fail on the old disks.
       if (unmixed !== undefined) return withdraw(unmixed)
       const advice = await adviseOn(decisive, trials, variant, find)
-      const missing = ['one order', 'no rollback'].includes(advice.verdict) ? findUnmixed() : undefined
+      const missing = namesOrder(advice) ? findUnmixed() : undefined
       return missing ? withdraw(missing) : { verdict: 'violated', advice }
     }
     if (result.verdict === 'not exercised')
@@ -154,6 +159,15 @@ export async function checkUpgrade(
     each ? [...ownChecks(each).map(({ rule }) => rule), ...(each.replaces ?? [])] : [],
   )
   const notJudged = [...new Set([...own, ...rulesOfOneOrder(variant)])]
+  const { assumed } = findUnreached()
+  const assumes = [
+    ...(assumed > 0 && namesOrder(checked.advice)
+      ? [
+          `changed transitions that no mix reaches (${assumed}) are as safe as the same change on the same event elsewhere`,
+        ]
+      : []),
+    aboutPackets,
+  ].join('; ')
   if (!plan.json) output.write('\n')
   await shown.show(decisive.request, decisive.result, { upgrade: checked.advice, assumes, notJudged })
   return checked

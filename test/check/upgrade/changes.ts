@@ -79,20 +79,35 @@ const stamps = provide({
     }),
   },
 })
-const readsStamp = provide({
-  guards: {
-    isNextProposal: follows.when<'PROPOSAL'>(
-      (each, packet) => Reflect.get(packet.txn, 'stamp') !== false && follower.isNextProposal(each, packet),
-    ),
-  },
-})
 
 /** The same change beside different old versions. */
 export const stamped = {
   besideSpec: change({ leader: stamps }),
-  besideOther: change({ leader: stamps }, { from: change({ leader: knowsHint }) }),
-  besideWriter: change({ leader: stamps }, { from: change({ leader: stamps }) }),
-  besideReader: change({ leader: stamps }, { from: change({ follower: readsStamp }) }),
+  besideDropper: change({ leader: stamps }, { from: change({ leader: knowsHint }, { keeps: [] }) }),
+  besideKeeper: change({ leader: stamps }, { from: change({}, { keeps: ['stamp'] }) }),
+}
+
+/** A new learner refuses each INFORM of an old leader. The guard that it replaces also serves PROPOSAL. */
+const marksInforms = {
+  leader: provide({
+    actions: {
+      commitAcked: leads.does((before) => {
+        const each = leader.commitAcked(before)
+        return {
+          ...each,
+          sends: each.sends.map((sent) => ({ ...sent, packet: { ...sent.packet, isMarked: true } })),
+        }
+      }),
+    },
+  }),
+  follower: provide({
+    guards: {
+      isNextProposal: follows.when<'PROPOSAL' | 'INFORM'>(
+        (each, packet) =>
+          follower.isNextProposal(each, packet) && (packet.type === 'PROPOSAL' || 'isMarked' in packet),
+      ),
+    },
+  }),
 }
 
 export const changes = {
@@ -130,6 +145,8 @@ export const changes = {
     bounds: { ...bounds, servers: 1, observers: 1, symmetry: false },
   }),
   hintNeverSent: change({ leader: chain(writesMark, knowsHint) }),
+  markedInforms: change(marksInforms),
+  undeclaredStamp: change({ leader: stamps }, { from: change({ follower: knowsHint }) }),
   writeIgnored: change(forwarding),
   writeRefused: change(forwarding, { from: change({ leader: closesAtWrite }) }),
   writeKnown: change(forwarding, { from: change({ leader: forwarding.leader }) }),

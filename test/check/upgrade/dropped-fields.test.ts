@@ -8,7 +8,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { Random } from '../../../src/base/random/random.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { systemNamed } from '../../../src/check/systems/systems-table.js'
-import { stamped } from './changes.js'
+import { changes, stamped } from './changes.js'
 
 /** The versions of the servers that hold a stamp at some point of seeded walks, after they have started. */
 function findHolders(model: string, variant: Variant): readonly string[] {
@@ -32,12 +32,17 @@ function findHolders(model: string, variant: Variant): readonly string[] {
 
 test('an old server drops a new field of a transaction', (t) => {
   t.deepEqual(findHolders('ensemble', stamped.besideSpec), ['new'])
-  t.deepEqual(findHolders('ensemble', stamped.besideOther), ['new'])
+  t.deepEqual(findHolders('ensemble', stamped.besideDropper), ['new'])
 })
 
-test('an old version keeps a field that it sends or reads', (t) => {
-  t.deepEqual(findHolders('ensemble', stamped.besideWriter), ['new', 'old'])
-  t.deepEqual(findHolders('ensemble', stamped.besideReader), ['new', 'old'])
+test('an old version keeps a field that it declares', (t) => {
+  t.deepEqual(findHolders('ensemble', stamped.besideKeeper), ['new', 'old'])
+})
+
+test('an old version that would store a field must declare what it keeps', (t) => {
+  t.throws(() => findHolders('ensemble', changes.undeclaredStamp), {
+    message: /from needs keeps: \['stamp'\]/,
+  })
 })
 
 test('an old server drops a new field of a vote', (t) => {

@@ -67,6 +67,16 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
     1,
     /upgrade: no safe way: [^.]*"a server that stopped can start"[^.]*\(BROADCAST-80 in ensemble with servers 2, [^.]*$/,
   ],
+  ['markedInforms', 1, /every mix: violated in ensemble, servers 1, observers 1/, ...calm],
+  [
+    'markedInforms',
+    3,
+    /upgrade: not known: no mix of this check reaches .*INFORM/,
+    '--observers',
+    '0',
+    ...calm,
+  ],
+  ['undeclaredStamp', 2, /upgrade: not known: .*from needs keeps: \['stamp'\]/],
   ['oldIsBroken', 1, /upgrade: not known: with old servers alone/],
 ]
 
