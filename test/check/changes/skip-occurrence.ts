@@ -1,5 +1,6 @@
 /** Generates wrong changes that do everything right except once: a server skips an action when it is due for the n-th time. */
 import { isDeepStrictEqual } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
 import { named } from 'zoospec/spec/notation/named'
 import { defineVariant, provide, type Variant } from 'zoospec/variant'
 
@@ -28,7 +29,7 @@ export const skipOccurrence = (machine: string, action: string, skipped: number)
     forbidden: [],
     bounds: { servers: 2, epochs: 1, transactions: 1, crashes: 0 },
     machines: {
-      [machine]: (spec) => {
+      [machine]: (spec: AnyStateMachine) => {
         const original = spec.implementations.actions[action] as unknown as Action
         return provide({ actions: { [action]: skipping(original, skipped) } })(spec)
       },
