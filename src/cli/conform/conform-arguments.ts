@@ -10,6 +10,7 @@ import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
+import { isQuick, leftOutByQuick } from '../../conform/suite/quick-cases.js'
 import type { SuiteOptions } from '../../conform/suite/run-suite.js'
 import { type StatedSettings, configuredKeys } from '../../conform/suite/target/configured.js'
 import { releases } from '../../conform/suite/target/releases.js'
@@ -30,12 +31,13 @@ const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-r
 
 export const syntax = defineSyntax({
   usage:
-    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
 The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
 Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
   positional: { max: 1 },
   flags: {
+    quick: flag.toggle(`run only the written cases, without ${leftOutByQuick}`),
     level: flag.choice(
       'core',
       'run only the basic cases: handshake, ping, and creating, reading, changing and deleting znodes',
@@ -44,7 +46,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     ),
     class: flag.choice('essential', 'fail only for what applications rely on', ['essential']),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
-    except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
+    except: flag.repeated(
+      'RULE|TEXT',
+      'skip cases of this rule, or with this text in their name; repeatable',
+    ),
     case: flag.checkedFile('FILE', 'run your own cases, or one copied from a report'),
     variant: flag.checkedFile(
       'FILE',
@@ -114,6 +119,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       message: "--all needs --launch 'COMMAND', because it starts servers and ensembles",
     },
     { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
+    { flag: 'quick', excludes: ['all', 'case', 'minutes'] },
     { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
     {
@@ -213,12 +219,15 @@ function readFeatures(given: string): readonly Feature[] {
   )
 }
 
-/** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
+/** The cases that `--case`, `--quick`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
 function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cases' | 'unselected'> {
-  const { case: file, level } = flags
+  const { case: file, quick, level } = flags
   const builtIn = readCases()
   const all = file === undefined ? [...builtIn, ...combinationsFor(flags, servers)] : ownCases(file)
-  const cases = selected(level === undefined ? all : all.filter(isCore), flags)
+  const cases = selected(
+    all.filter((each) => (!quick || isQuick(each)) && (level === undefined || isCore(each))),
+    flags,
+  )
   return { cases, unselected: builtIn.filter((each) => !cases.includes(each)) }
 }
 
@@ -229,8 +238,9 @@ export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
 
 /** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
 export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
-  const { only, level, compare } = flags
-  const isWanted = (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
+  const { only, quick, level, compare } = flags
+  const isWanted =
+    !quick && (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
   return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 
@@ -242,10 +252,11 @@ export function selected<Each extends CaseHeading>(
   { only, except }: Flags,
 ): readonly Each[] {
   const named = selectByName(all, only)
-  if (except === undefined) return named
-  const remaining = named.filter((each) => !isNamed(each, except))
-  if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`)
-  if (remaining.length === 0) throw new UsageError(`--except "${except}" excludes all cases`)
+  const unknown = except.find((text) => !named.some((each) => isNamed(each, text)))
+  if (unknown !== undefined) throw new UsageError(`--except "${unknown}" matches no case`)
+  const remaining = named.filter((each) => !except.some((text) => isNamed(each, text)))
+  if (remaining.length === 0 && except.length > 0)
+    throw new UsageError(`--except "${except.join('", "')}" excludes all cases`)
   return remaining
 }
 

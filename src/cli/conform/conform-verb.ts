@@ -4,6 +4,7 @@ import { passesConfig } from '../../conform/io/launched-target.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { classOfCase } from '../../conform/suite/case-class.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
+import { leftOutByQuick } from '../../conform/suite/quick-cases.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
@@ -100,6 +101,7 @@ async function report(
         parsed.unselected.map((each) => classOfCase(each)),
         { ...flags, class: undefined }, // it leaves out only suites of --all
       ),
+      leftOut: flags.quick ? leftOutByQuick : undefined,
       without: flags.without,
       isOfEssential: flags.class !== undefined,
       suite,

@@ -15,13 +15,13 @@ export function selectByName<Each extends { readonly name: string }>(
   return all.filter(({ name }) => isSelected(name, only))
 }
 
-const selectingFlags = ['case', 'class', 'level', 'only', 'except', 'shard', 'walk'] as const
+const selectingFlags = ['case', 'quick', 'class', 'level', 'only', 'except', 'shard', 'walk'] as const
 
 /** @param classes the class of each case that the flags leave out */
 export function describeUnselected(
   classes: readonly ConformanceClass[],
   flags: Partial<Record<(typeof selectingFlags)[number], unknown>>,
 ): UnselectedCases {
-  const given = selectingFlags.filter((name) => [flags[name] ?? []].flat().length > 0)
+  const given = selectingFlags.filter((name) => [flags[name] || []].flat().length > 0)
   return { classes, remedy: `omit ${given.map((name) => `--${name}`).join(' and ')}` }
 }

@@ -9,11 +9,10 @@ import type { Waivers } from '../../conform/suite/verdict.js'
 import { UsageError } from '../usage.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
-export function waiversOf(file: string | undefined): Waivers {
-  if (file === undefined) return new Map()
-  return new Map(
-    readWaivers(!existsSync(file) && existsSync(shipped(file)) ? shipped(file) : file, new Set()),
-  )
+export function waiversOf(files: string | readonly string[] = []): Waivers {
+  const read = new Set<string>()
+  const find = (file: string) => (!existsSync(file) && existsSync(shipped(file)) ? shipped(file) : file)
+  return new Map([files].flat().flatMap((file) => readWaivers(find(file), read)))
 }
 
 const shipped = (name: string): string => join(findRoot(), 'docs', 'waivers', `${name}.txt`)

@@ -24,10 +24,13 @@ import { readFindings } from './waivers-argument.js'
 
 /** Flags of all verbs that print a report. */
 export const reportFlags = {
-  waive: flag.inputFile(
-    'FILE',
-    'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason. apache-3.9.6 names the known ones of that release',
-  ),
+  waive: {
+    ...flag.repeated(
+      'FILE',
+      'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason. apache-3.9.6 names the known ones of that release; repeatable',
+    ),
+    isInput: true as const,
+  },
   baseline: flag.repeated(
     'FILE',
     'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
@@ -51,6 +54,7 @@ export interface Run extends Pick<
   | 'behaviours'
   | 'results'
   | 'unselected'
+  | 'leftOut'
   | 'without'
   | 'waivers'
   | 'seconds'
@@ -102,6 +106,7 @@ export function validateRun(run: Run): Report {
     subject,
     args: run.args,
     unselected: run.unselected,
+    leftOut: run.leftOut,
     without: run.without,
     requiredFeatures,
     target,

@@ -2,6 +2,7 @@
 import { groupBy } from '../../base/collections/group-by.js'
 import { classOf, levelOf, rankOfClass } from './oracle/clauses.js'
 import { type Deviation, notReached } from './oracle/deviation.js'
+import { describeMistake } from './report/describe-mistake.js'
 import { outlineOf } from './report/way-of-failing.js'
 import { findingsOf, type Result } from './result.js'
 import { excuseOf, waiverOf, type Waivers } from './verdict.js'
@@ -53,7 +54,15 @@ function causeOf(results: readonly FailedResult[], all: readonly Result[], waive
   const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
   const cost = results.length + notBegun.length
   const excuse = { waived: waiverOf(example, waivers), isExcused: excuseOf(example, waivers) !== undefined }
-  return { text: cause ?? why, rule, example, results, unreached: [...ended, ...notBegun], cost, ...excuse }
+  return {
+    text: describeMistake(example.deviation) ?? why,
+    rule,
+    example,
+    results,
+    unreached: [...ended, ...notBegun],
+    cost,
+    ...excuse,
+  }
 }
 
 /** Whether the case was written to test the violated rule. */
@@ -73,6 +82,6 @@ const shortest = (results: readonly FailedResult[]): FailedResult =>
   results.reduce((one, other) => (other.transcript.length < one.transcript.length ? other : one))
 
 /** The grouping key: the failure's general description, or else its rule and its message with values masked. */
-export function symptomOf({ rule, why, cause }: Deviation): string {
-  return cause ?? `${rule} ${outlineOf(why)}`
+export function symptomOf(deviation: Deviation): string {
+  return describeMistake(deviation) ?? `${deviation.rule} ${outlineOf(deviation.why)}`
 }

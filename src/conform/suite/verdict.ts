@@ -3,6 +3,7 @@ import { earlierRulesOf } from './earlier-rules.js'
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
 import { earlierCodeOf } from './oracle/failure-code.js'
+import { byHarm } from './report/consequences.js'
 import { hashText } from './report/way-of-failing.js'
 import { findingsOf, joinFindings, ranToEnd, type Result } from './result.js'
 import { type Deviation, generalRuleOf, notReached, statFieldOf } from './oracle/deviation.js'
@@ -142,7 +143,7 @@ export function withGravestFirst(result: Result, waivers: Waivers): Result {
   if (result.further === undefined) return result
   const rank = (each: Result) =>
     Number(failsRun(each, waivers)) + Number(excuseOf(each, waivers) === undefined)
-  return joinFindings(findingsOf(result).toSorted((a, b) => rank(b) - rank(a)))
+  return joinFindings(findingsOf(result).toSorted((a, b) => rank(b) - rank(a) || byHarm(a, b)))
 }
 
 export function verdictOf(results: readonly Result[], waivers: Waivers = new Map()): Verdict {

@@ -1,5 +1,5 @@
 /** The known effects of failures on applications. An effect follows from the failure by necessity, or was observed with a library. */
-import { clauseOf } from '../oracle/clauses.js'
+import { classOf, clauseOf, levelOf, rankOfClass } from '../oracle/clauses.js'
 import { someExpireLate } from '../oracle/ended-sessions.js'
 import type { Result } from '../result.js'
 
@@ -23,13 +23,21 @@ const consequences: readonly Consequence[] = [
   { clause: 'TREE-73b', code: /data null ""$/, text: "kazoo's Counter and Party fail" },
 ]
 
-export const findConsequence = (result: Result): string | undefined => consequences[rankByHarm(result)]?.text
+export const findConsequence = (result: Result): string | undefined => consequences[placeOf(result)]?.text
+
+/** The order of failures in every report: by class, a MUST before a SHOULD, and then by their consequences. */
+export const byHarm = (a: Result, b: Result): number =>
+  rankOfClass(classOf(a)) - rankOfClass(classOf(b)) ||
+  Number(levelOf(a) === 'should') - Number(levelOf(b) === 'should') ||
+  placeOf(a) - placeOf(b)
 
 /** Failures without a known consequence come last. */
-export function rankByHarm(result: Result): number {
-  if (result.deviation!.cause === someExpireLate) return consequences.length
+function placeOf(result: Result): number {
+  const found = result.withheld ?? result.deviation!
+  if (found.cause === someExpireLate) return consequences.length
   const id = clauseOf(result)?.id
-  const found = result.deviation!.code ?? ''
-  const at = consequences.findIndex(({ clause, code }) => clause === id && (code?.test(found) ?? true))
+  const at = consequences.findIndex(
+    ({ clause, code }) => clause === id && (code?.test(found.code ?? '') ?? true),
+  )
   return at === -1 ? consequences.length : at
 }

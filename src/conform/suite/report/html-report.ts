@@ -109,6 +109,7 @@ function formatHeader(report: Report, name: string, problems: readonly Problem[]
     ...(isPartial === true ? ['The run ended early.'] : []),
     ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
     ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
+    ...(report.leftOut === undefined ? [] : [`--quick leaves out ${report.leftOut}.`]),
     `Tested against edition ${readSpecEdition()} of the spec.`,
     ...formatVariant(variant),
     ...formatKnown(problems, report),

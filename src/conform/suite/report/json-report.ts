@@ -63,6 +63,7 @@ export function jsonReport(run: Report): string {
     unmatchedWaivers: unmatchedWaivers(results, waivers),
     choices: choicesOf(results),
     notTested,
+    leftOut: run.leftOut,
     pairs,
     results: results.map((result, at) => {
       const { case: of, outcome, deviation, why, transcript, suite, baseline, choices = [] } = result
@@ -131,7 +132,8 @@ function listProblems(run: Report): readonly object[] {
     cases: results.length,
     related: [],
   }))
-  return [...failures, ...features]
+  const isFailing = ({ standing }: { readonly standing: string }) => standing === 'failing'
+  return [...features.filter(isFailing), ...failures, ...features.filter((each) => !isFailing(each))]
 }
 
 const round = (seconds: number): number => Math.round(seconds * 1000) / 1000

@@ -3,6 +3,7 @@ import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
 import { formatCounts, skipUnreached } from './case-counts.js'
+import { describeMistake } from './describe-mistake.js'
 import { escapeMarkup } from './escape-markup.js'
 import type { Report } from './report.js'
 
@@ -50,7 +51,8 @@ function caseOf(result: Result, file: string, waivers: Report['waivers']): strin
   const reason = outcome === 'skipped' ? why : excuseOf(result, waivers)
   if (reason !== undefined)
     return [`${opening}>`, `      <skipped message="${escapeMarkup(reason)}"/>`, '    </testcase>']
-  const { rule, allowed, cause } = deviation!
+  const { rule, allowed } = deviation!
+  const cause = describeMistake(deviation!)
   const causes = cause === undefined ? [] : [`cause: ${cause}`]
   const text = [...transcript, `allowed: ${allowed.join(' | ')}`, ...causes].join('\n')
   return [

@@ -1,11 +1,16 @@
 /** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
 import { numbered } from '../../../base/text/format-numbers.js'
 import { groupBy } from '../../../base/collections/group-by.js'
+import { notOffered } from '../result.js'
 import type { Problem, Standing } from './problems.js'
 import { otherChanges, type Report, type SuiteOutage } from './report.js'
 
 /** The reason for the verdict; undefined if all cases that ran have passed. */
-export function formatReason({ results }: Report, problems: readonly Problem[]): string | undefined {
+export function formatReason(
+  { results, requiredFeatures = [] }: Report,
+  problems: readonly Problem[],
+): string | undefined {
+  if (requiredFeatures.length > 0) return `${notOffered} ${requiredFeatures.join(', ')}`
   const [first, ...others] = problems.filter(({ main }) => !main.isExcused)
   // A regression against the baseline that is no violation, such as a newly skipped case.
   const [change] = otherChanges(results).keys()

@@ -2,10 +2,11 @@
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { type Cause, causesOf } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'
-import { classOf, rankOfClass } from '../oracle/clauses.js'
+import { classOf } from '../oracle/clauses.js'
 import { type Deviation, errorsOf, statFieldOf } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
 import { failsRun, type Waivers } from '../verdict.js'
+import { byHarm } from './consequences.js'
 import { outlineOf } from './way-of-failing.js'
 
 /** Only the first fails a run. `tolerated` is a deviation from a SHOULD. */
@@ -25,14 +26,14 @@ export interface Problem {
   readonly suites: readonly Suite[]
 }
 
-/** By standing, by class, and then by the number of affected cases. */
+/** By standing, by harm, and then by the number of affected cases. */
 export function findProblems(results: readonly Result[], waivers: Waivers): readonly Problem[] {
   const byStanding = groupBy(causesOf(results, waivers), (cause) => standingOf(cause, waivers))
   return standings.flatMap((standing) =>
     [...groupBy(byStanding.get(standing) ?? [], ({ waived }) => waived).values()]
       .flatMap((causes) => [...groupBy(causes, (each) => identify(each, causes)).values()])
       .map((causes) => buildProblem(standing, causes))
-      .sort((a, b) => rankOfClass(a.class) - rankOfClass(b.class) || b.cost - a.cost),
+      .sort((a, b) => byHarm(a.main.example, b.main.example) || b.cost - a.cost),
   )
 }
 
@@ -49,9 +50,10 @@ function standingOf({ waived, isExcused, results }: Cause, waivers: Waivers): St
 }
 
 function buildProblem(standing: Standing, causes: readonly Cause[]): Problem {
-  // The main cause is that of the most important class. Within a class, a single request goes before a multi.
-  const rank = (cause: Cause) => 2 * rankOfClass(classOf(cause.example)) + Number(isOfMulti(cause))
-  const [main, ...related] = causes.toSorted((a, b) => rank(a) - rank(b) || b.cost - a.cost)
+  // The main cause is the most harmful one. Among equals, a single request goes before a multi.
+  const [main, ...related] = causes.toSorted(
+    (a, b) => byHarm(a.example, b.example) || Number(isOfMulti(a)) - Number(isOfMulti(b)) || b.cost - a.cost,
+  )
   const results = [main!, ...related].flatMap((cause) => cause.results)
   const cost = countCases([...results, ...causes.flatMap(({ unreached }) => unreached)])
   return {

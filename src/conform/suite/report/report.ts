@@ -22,6 +22,8 @@ export interface Report {
   readonly variant?: VariantSummary | undefined
   readonly results: readonly Result[]
   readonly unselected?: UnselectedCases | undefined
+  /** With `--quick`: the kinds of cases that it doesn't run. */
+  readonly leftOut?: string | undefined
   /** The features of `--without`. */
   readonly without?: readonly string[] | undefined
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */

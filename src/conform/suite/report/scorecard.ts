@@ -2,11 +2,11 @@
 import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
-import { clauseOf, levelOf, rankOfClass } from '../oracle/clauses.js'
+import { clauseOf, levelOf } from '../oracle/clauses.js'
 import { titleOf } from '../result.js'
 import { violatedRules, ownWaiverOf } from '../verdict.js'
 import { type Counts, countStatuses, findStatuses, statusNames } from './case-counts.js'
-import { findConsequence, rankByHarm } from './consequences.js'
+import { findConsequence } from './consequences.js'
 import { scoreClasses } from './class-scores.js'
 import { formatGaps } from './gaps.js'
 import { findMissingFeatures } from './missing-features.js'
@@ -52,9 +52,15 @@ export const buildSubsystemTable = (report: Report): readonly Row[] => [
 
 /** The missing Essential features and the open problems; empty if there are none. */
 export function buildProblemTable(problems: readonly Problem[], report: Report): readonly Row[] {
+  const features = findMissingFeatures(report.results)
+  const rowsOfFeatures = (areRequired: boolean) =>
+    features
+      .filter(({ feature }) => (report.requiredFeatures ?? []).includes(feature) === areRequired)
+      .map(({ text }) => ({ cells: ['Essential', '-', text] }))
   const rows = [
-    ...findMissingFeatures(report.results).map(({ text }) => ({ cells: ['Essential', '-', text] })),
+    ...rowsOfFeatures(true),
     ...openProblems(problems).map((problem) => ({ cells: buildProblemRow(problem, report), problem })),
+    ...rowsOfFeatures(false),
   ]
   return rows.length === 0 ? [] : [{ cells: ['class', 'clause', 'problem'] }, ...rows]
 }
@@ -66,15 +72,9 @@ export function findKnownIn({ results }: Pick<Problem, 'results'>, { findings }:
   )?.[0]
 }
 
-/** The problems that are neither waived nor in the baseline, sorted by class. Essential ones come first, sorted by harm. */
+/** The problems that are neither waived nor in the baseline. */
 const openProblems = (problems: readonly Problem[]): readonly Problem[] =>
-  problems
-    .filter(({ main }) => !main.isExcused)
-    .sort(
-      (a, b) =>
-        rankOfClass(a.class) - rankOfClass(b.class) ||
-        (a.class === 'Essential' ? rankByHarm(a.main.example) - rankByHarm(b.main.example) : 0),
-    )
+  problems.filter(({ main }) => !main.isExcused)
 
 const maxCauseLength = 80
 

@@ -2,6 +2,7 @@
 import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { excuseOf, isWorse } from '../verdict.js'
 import { formatCounts, skipUnreached } from './case-counts.js'
+import { describeMistake } from './describe-mistake.js'
 import type { Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
 
@@ -33,7 +34,9 @@ export function tapReport(report: Report): string {
         '  ---',
         `  rule: ${deviation!.rule}`,
         `  found: ${JSON.stringify(deviation!.why)}`,
-        ...(deviation!.cause === undefined ? [] : [`  cause: ${JSON.stringify(deviation!.cause)}`]),
+        ...(deviation!.cause === undefined
+          ? []
+          : [`  cause: ${JSON.stringify(describeMistake(deviation!))}`]),
         `  allowed: ${JSON.stringify(deviation!.allowed)}`,
         `  transcript: ${JSON.stringify(transcript)}`,
         '  ...',

@@ -74,6 +74,7 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   if (outside > 0)
     lines.push(`${numbered(outside, 'failure')} outside the class Essential (--details shows them)`)
   lines.push(...skippedLines(report))
+  if (report.leftOut !== undefined) lines.push(`--quick leaves out ${report.leftOut}`)
   const omissions = results.flatMap(({ omitted }) => (omitted ? [omitted] : []))
   if (omissions.length > 0)
     lines.push(
@@ -164,8 +165,7 @@ function excusedLines(causes: readonly Cause[], width: number): readonly string[
 function baselineLines({ results, absent = 0 }: Report): readonly string[] {
   const count = (standing: string) => results.filter(({ baseline }) => baseline?.standing === standing).length
   const counted = (cases: number, text: string) => (cases === 0 ? [] : [`${numbered(cases, 'case')} ${text}`])
-  const advice =
-    'if a case fails only now and then, waive it, or add a report in which it fails as another --baseline'
+  const advice = 'if the server has a race, add its line "to waive" to the file of --waive'
   return [
     ...(results.some((each) => isWorse(each) && each.outcome === 'broken') ? [advice] : []),
     ...counted(

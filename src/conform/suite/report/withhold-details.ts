@@ -1,7 +1,7 @@
 /** Redacts the requests that may crash or damage a server from a conformance report, because CI workflows publish reports and baselines. */
 import { levelOf } from '../oracle/clauses.js'
 import { notReached } from '../oracle/deviation.js'
-import type { Result } from '../result.js'
+import { findingsOf, type Result } from '../result.js'
 import { isWorse } from '../verdict.js'
 import { formatStep } from './baseline.js'
 import type { Report } from './report.js'
@@ -15,7 +15,8 @@ export function withholdDetails(report: Report): Report {
     if (result.deviation === undefined) return result
     if (result.case.destructive !== undefined) return withoutFindings(withoutRequests(result), report.results)
     // WIRE-44 (the server keeps serving): the case has stopped this server, though it isn't marked as destructive.
-    return result.deviation.rule === 'WIRE-44' ? withoutRequests(result) : result
+    const hasStopped = findingsOf(result).some(({ deviation }) => deviation?.rule === 'WIRE-44')
+    return hasStopped ? withoutRequests(result) : result
   })
   const outages = report.outages?.map((outage) => ({
     ...outage,
