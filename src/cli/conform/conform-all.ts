@@ -17,7 +17,7 @@ import { Interrupted } from '../../conform/suite/visit-target.js'
 import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
 import { runUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
 import { type Output, progress } from '../terminal/output.js'
-import { withProgressLines } from '../terminal/progress-lines.js'
+import { withCaseProgress } from './case-progress.js'
 import { baselineOf } from './baseline-argument.js'
 import { combinationsFor, type ConformArguments, selected } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
@@ -83,7 +83,9 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   }
 
   const began = performance.now()
-  await withProgressLines(output, count, () => severalAtOnce(planned, suitesAtOnce, runPlanned))
+  await withCaseProgress(output, count, options.running, () =>
+    severalAtOnce(planned, suitesAtOnce, runPlanned),
+  )
   progress(output, '')
   const results = [...found].flatMap(([{ suite }, own]) => own.map((each) => ({ ...each, suite })))
   if (results.length === 0 && unusable.signal.aborted) return 2

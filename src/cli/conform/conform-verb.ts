@@ -9,12 +9,13 @@ import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
+import { RunningCases } from '../../conform/suite/running-cases.js'
 import { type Address, nameOf, type SpareTarget } from '../../conform/suite/target/target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
-import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
+import { withCaseProgress } from './case-progress.js'
 import { conformArguments, type ConformArguments } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
 import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
@@ -39,7 +40,10 @@ export async function conformWith(
   signal?: AbortSignal,
 ): Promise<number> {
   const given = await withVariant(conformArguments(args))
-  const parsed = signal === undefined ? given : { ...given, options: { ...given.options, signal } }
+  const parsed = {
+    ...given,
+    options: { ...given.options, running: new RunningCases(), ...(signal && { signal }) },
+  }
   const { flags } = parsed
   const { launch } = flags
   try {
@@ -176,5 +180,5 @@ function withProgress<T>(
     programs = all
     progress(output, count())
   }
-  return withProgressLines(output, count, () => run({ ended, programEnded }))
+  return withCaseProgress(output, count, parsed.options.running, () => run({ ended, programEnded }))
 }

@@ -11,20 +11,27 @@ export interface Answer {
   readonly closed: boolean
 }
 
+interface ExchangeOptions {
+  readonly then?: readonly Uint8Array[]
+  readonly last?: Uint8Array | undefined
+  readonly replyTimeout?: number
+}
+
 /**
  * Sends bytes, and waits for `wanted` frames, the end of the connection, or the timeout.
- * The bytes of `then` are sent when the server's first frame has arrived.
+ * The bytes of `then` are sent when the server's first frame has arrived, and those of `last` when only one frame is missing.
  */
 export async function exchange(
   { host = '127.0.0.1', port }: { readonly host?: string; readonly port: number },
   bytes: readonly Uint8Array[],
   wanted: number,
-  { then = [], replyTimeout = 60_000 }: { then?: readonly Uint8Array[]; replyTimeout?: number } = {},
+  { then = [], last, replyTimeout = 60_000 }: ExchangeOptions = {},
 ): Promise<Answer> {
   const socket = createConnection({ port, host, noDelay: true })
   socket.on('error', () => {}) // only its end matters
   socket.write(Buffer.concat(bytes))
   let isLate = false
+  let unsent = last
   const timer = setTimeout(() => {
     isLate = true
     socket.destroy()
@@ -42,6 +49,9 @@ export async function exchange(
       }
       if (isFirst && frames.length > 0 && then.length > 0) socket.write(Buffer.concat(then))
       if (frames.length >= wanted) return { frames, rest, closed: false }
+      if (frames.length < wanted - 1 || unsent === undefined) continue
+      socket.write(unsent)
+      unsent = undefined
     }
   } catch {
     // Reset by the server: closed too.

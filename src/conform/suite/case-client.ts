@@ -12,12 +12,13 @@ import type { Asked, ConnectionId, ServiceOutput } from '../../../spec/service/s
 import type { Client } from '../../client/recording-client.js'
 import { type ClientEvent, UnreadableAnswer } from '../../client/recorded-events.js'
 import { malformedFrame } from '../../compare/scenario/malformed-frame.js'
-import { formatHex } from '../../core/tree/zxid.js'
 import { requestNames } from '../../core/wire/index.js'
 import { explainSilence } from './ask-within.js'
 import { DeviationError } from './oracle/deviation.js'
+import { placeOf } from './oracle/parallel-spec.js'
 import { stillOpen } from './oracle/still-open.js'
 import { type AnsweredOperation, wrongBytes } from './oracle/wrong-bytes.js'
+import { usualRequests } from './target/own-requests.js'
 import { inTime } from './with-limit.js'
 import { nameOfOperation } from './oracle/wrong-output.js'
 
@@ -33,7 +34,7 @@ export class CaseClient {
   private readEvents = 0
   /** The case's requests by xid; of several with the same xid, the last one. */
   readonly requests = new Map<number, Asked>()
-  /** Answers to its own pings, which are no part of a case. */
+  /** Answers to the suite's own requests, which are no part of a case. */
   private readonly probeReplies = new Set<Reply>()
   /** When the client was created, and when it last sent something, by `performance.now()`. */
   private readonly connectedAt = performance.now()
@@ -50,6 +51,8 @@ export class CaseClient {
   unanswered: Asked | undefined
   /** The first frame with bytes that the rules don't allow, although it can be read. */
   wrongBytes: DeviationError | undefined
+  /** Its server has all of the case's writes up to this zxid of the spec. */
+  reached: Zxid = 0n
 
   constructor(
     readonly id: ConnectionId,
@@ -59,10 +62,16 @@ export class CaseClient {
     readonly server: number,
     /** Time limit for answers, in milliseconds. */
     private readonly replyTimeout: number,
-    /** The request that only tests whether the server answers. */
-    private readonly probeRequest: Request = { op: 'ping' },
+    private readonly own = usualRequests,
   ) {
-    client.onFrame = (frame, event) => (this.wrongBytes ??= wrongBytes(frame, this.answeredBy(event)))
+    client.onFrame = (frame, event) => {
+      if (event.type === 'reply') {
+        const { reply, op } = event
+        if (isProbeXid(reply.xid) && !this.requests.has(reply.xid)) return
+        if (!isProbeXid(reply.xid) && placeOf(op, reply) > this.reached) this.reached = reply.zxid
+      }
+      this.wrongBytes ??= wrongBytes(frame, this.answeredBy(event))
+    }
   }
 
   /** The handshake; undefined if the connection ends without an answer. */
@@ -120,24 +129,15 @@ export class CaseClient {
     })
   }
 
-  /**
-   * Waits until all earlier messages to this client have arrived, by a ping. A server of an ensemble may lag behind, so this repeats until
-   * it has applied the write `until`.
-   */
-  async receiveAll(until: Zxid = 0n): Promise<void> {
-    const began = performance.now()
-    for (;;) {
-      if (this.client.isClosed) return
-      const reached = await this.lastApplied()
-      if (reached === undefined || reached >= until) return
-      if (performance.now() - began > this.replyTimeout)
-        throw new DeviationError(
-          'SERVICE-27',
-          'server-lags',
-          `the server of ${this.name} is still at ${formatHex(reached)}, ${this.replyTimeout / 1000} s after another server returned ${formatHex(until)}`,
-        )
-      await sleep(2)
-    }
+  /** Waits until all messages have arrived that its server has sent so far. */
+  async receiveAll(): Promise<void> {
+    if (this.client.isClosed) return
+    const { probe } = this.own
+    this.noteLateness()
+    this.lastRequest = performance.now()
+    this.unanswered = probe
+    await this.answered(this.probe(probe), 'SERVICE-12', probe.op, probe.op)
+    this.unanswered = undefined
   }
 
   /** On a busy machine, the client may have been silent for so long that its session has expired. */
@@ -157,7 +157,7 @@ export class CaseClient {
     this.noteLateness()
     if (this.isOver || this.silence < this.idleTime) return
     this.lastRequest = performance.now()
-    void this.probe(this.renewal)
+    void this.probe(this.renewal ?? this.own.keepAlive)
   }
 
   /** After a stall of the suite, a request of the case can come before the next ping. */
@@ -202,24 +202,14 @@ export class CaseClient {
     return reply
   }
 
-  private probe(request = this.probeRequest): Promise<Reply | undefined> {
-    return this.sendAside(request, fixedXids.get(request.op) ?? firstProbeXid)
+  private probe(request: Request): Promise<Reply | undefined> {
+    return this.sendAside(request, fixedXids.get(request.op) ?? probeXid)
   }
 
   private answeredBy(event: ClientEvent): AnsweredOperation {
     if (event.type !== 'reply') return event.type === 'connected' ? 'connect' : undefined
     const request = this.requests.get(event.reply.xid)
     return event.op ?? (request?.op === 'malformed' ? requestNames.get(request.opcode) : undefined)
-  }
-
-  /** The last write that the server has applied (WIRE-33); undefined if the connection has ended. */
-  private async lastApplied(): Promise<Zxid | undefined> {
-    this.noteLateness()
-    this.lastRequest = performance.now()
-    this.unanswered = this.probeRequest
-    const reply = await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping')
-    this.unanswered = undefined
-    return reply?.zxid
   }
 
   private answered<T>(answer: Promise<T>, rule: string, what: string, op: string): Promise<T> {
@@ -276,8 +266,8 @@ export class CaseClient {
 export const minPingInterval = 300
 
 /** Xids of requests that only test whether the server answers. */
-const firstProbeXid = 0x7fff_0000
-export const isProbeXid = (xid: number): boolean => xid === Xid.ping || xid === firstProbeXid
+export const probeXid = 0x7fff_0000
+export const isProbeXid = (xid: number): boolean => xid === Xid.ping || xid === probeXid
 
 /** Requests that have an xid of their own (WIRE-32). */
 const fixedXids: ReadonlyMap<Asked['op'], number> = new Map([

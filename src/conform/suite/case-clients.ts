@@ -6,9 +6,11 @@
  * `isSilent` if the case has stopped its pings, so that its session expires.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type ConnectRequest, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
+import type { ConnectRequest, Zxid } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import type { ConnectCommand } from './case.js'
+import type { OwnRequests } from './target/own-requests.js'
+import type { Pace } from './target/pace.js'
 import type { Role } from './target/target.js'
 import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
 import { type Deviation, DeviationError, deviationOf } from './oracle/deviation.js'
@@ -24,7 +26,7 @@ import {
   noSession,
 } from './wrong-credentials.js'
 
-export interface CaseClientsOptions {
+export interface CaseClientsOptions extends OwnRequests {
   /** Connects to a server, by its number in the case, from 1. */
   readonly open: (server: number) => Promise<Client>
   /** The number in the case of the server that has a role; undefined if none reports it. */
@@ -37,8 +39,7 @@ export interface CaseClientsOptions {
   readonly isServing: (server: number) => Promise<boolean>
   /** Time limit for answers, in milliseconds. */
   readonly replyTimeout: number
-  /** The request that only tests whether the server answers. */
-  readonly probe: Request
+  readonly pace: Pace
   /** All session ids that the target has used since its data began. */
   readonly sessionIds: SessionIds
 }
@@ -54,11 +55,15 @@ export class CaseClients {
   /** Sessions by the client that created them. */
   private readonly sessions = new Map<string, Credentials>()
   private wrongPasswords = 0
+  /** Every server has shown the case's znode. */
+  private readonly initialZxid: Zxid
 
   constructor(
     private readonly spec: ParallelSpec,
     private readonly options: CaseClientsOptions,
-  ) {}
+  ) {
+    this.initialZxid = spec.zxid
+  }
 
   /** The last connection of a client. */
   latest(name: string): CaseClient | undefined {
@@ -74,11 +79,40 @@ export class CaseClients {
 
   async connectAll(all: readonly ConnectCommand[]): Promise<void> {
     for (let at = 0; at < all.length; at += maxHandshakes) {
-      const connecting = all.slice(at, at + maxHandshakes).map((each) => this.connect(each))
-      // After a failure, the case has to know all connections that it must close.
-      await Promise.allSettled(connecting)
-      await Promise.all(connecting)
+      const batch = all.slice(at, at + maxHandshakes)
+      // A session that is resumed can't wait.
+      const writes = batch.filter(({ session }) => session === undefined).length
+      await this.options.pace.sendBurst(writes, async () => {
+        const connecting = batch.map((each) => this.connect(each))
+        // After a failure, the case has to know all connections that it must close.
+        await Promise.allSettled(connecting)
+        await Promise.all(connecting)
+      })
     }
+  }
+
+  /** Waits until a client has all messages that the case's writes so far have caused. */
+  async receiveAll(each: CaseClient): Promise<void> {
+    if (this.options.isEnsemble && !each.client.isClosed) await this.catchUp(each)
+    await each.receiveAll()
+  }
+
+  /** A member has all writes if the spec has taken its last zxid from that member, or once it has answered a later write. */
+  private async catchUp(each: CaseClient): Promise<void> {
+    const { zxid } = this.spec
+    const { isServing, replyTimeout } = this.options
+    const isCurrent = ({ server, isIgnored, reached }: CaseClient) =>
+      server === each.server && !isIgnored && reached >= zxid
+    if (zxid === this.initialZxid || this.all.some(isCurrent)) return
+    if (await isServing(each.server)) each.reached = zxid
+    else await each.receiveAll()
+    // The comparison of the outputs reports a lost connection.
+    if (each.reached >= zxid || each.client.isClosed) return
+    throw new DeviationError(
+      'SERVICE-27',
+      'server-lags',
+      `the server of ${each.name} answers reads, but applies no write within ${replyTimeout / 1000} s`,
+    )
   }
 
   /**
@@ -213,13 +247,13 @@ export class CaseClients {
 
   /** Ends all sessions, whatever state they are in. */
   async end(): Promise<void> {
-    for (const { client } of this.all) {
-      if (!client.isClosed) void client.request({ op: 'closeSession' }).catch(() => {})
-    }
-    const ended = Promise.all(this.all.map(({ client }) => client.closed))
-    const timer = setTimeout(() => this.drop(), this.options.replyTimeout / 5)
-    await ended
-    clearTimeout(timer)
+    const open = this.all.filter(({ client }) => !client.isClosed)
+    await this.options.pace.sendBurst(open.length, async () => {
+      for (const { client } of open) void client.request({ op: 'closeSession' }).catch(() => {})
+      const timer = setTimeout(() => this.drop(), this.options.replyTimeout / 5)
+      await Promise.all(open.map(({ client }) => client.closed))
+      clearTimeout(timer)
+    })
   }
 
   /** Closes all connections at once. */
@@ -232,9 +266,7 @@ export class CaseClients {
     if (sessionId !== 0n && (!this.spec.hasSession(sessionId) || this.latestOf(sessionId).isIgnored))
       return true
     const hasShown = (each: CaseClient) =>
-      each.server === server &&
-      !each.isIgnored &&
-      each.client.heard('reply').some(({ reply }) => reply.zxid >= lastZxidSeen)
+      each.server === server && !each.isIgnored && each.reached >= lastZxidSeen
     return lastZxidSeen > 0n && !this.all.some(hasShown)
   }
 
@@ -243,7 +275,7 @@ export class CaseClients {
    * @param mayKnow false if the handshake claims a future zxid on purpose, so that closing it is correct
    */
   private async openConnection(name: string, server: number, hello: ConnectRequest, mayKnow: boolean) {
-    const { replyTimeout, isEnsemble, isServing, probe } = this.options
+    const { replyTimeout, isEnsemble, isServing } = this.options
     const id = ++this.connections
     const mayWait = isEnsemble && mayKnow
     const began = performance.now()
@@ -266,7 +298,7 @@ export class CaseClients {
           )
       })
       if (client !== undefined) {
-        const made = new CaseClient(id, name, client, server, replyTimeout, probe)
+        const made = new CaseClient(id, name, client, server, replyTimeout, this.options)
         const response = await made.greet(hello).catch((error: Error) => {
           client.destroy() // no other client has seen it yet
           throw error

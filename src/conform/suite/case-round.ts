@@ -1,5 +1,4 @@
 /** One run of a case in a fresh znode, beside the spec's model. `cases-on-target.ts` decides when to run and to repeat it. */
-import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
 import { askWithin, defaultReplyTimeout } from './ask-within.js'
@@ -16,6 +15,7 @@ import { causeSnapshots } from './storage/prepare-restart.js'
 import { type Deviation, reusesZxid } from './oracle/deviation.js'
 import { featuresOf } from './target/features-of.js'
 import type { SuiteRoot } from './suite-root.js'
+import type { OwnRequests } from './target/own-requests.js'
 import type { Outages } from './target/outages.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
 import { joinFindings, type Result, skipped } from './result.js'
@@ -37,8 +37,7 @@ export interface SuiteParts {
   readonly suiteRoot: SuiteRoot
   readonly servers: TargetServers
   readonly outages: Outages
-  /** The request that only tests whether the server answers. */
-  readonly probe: Request
+  readonly ownRequests: OwnRequests
   readonly sessionIds: SessionIds
 }
 
@@ -196,7 +195,12 @@ export class CaseRound {
       }
       case 'bytes': {
         const maxBuffer = configured?.maxBuffer
-        return runBytes(of, this.addressOf(1), of.exchange(root), { replyTimeout, maxBuffer, admits })
+        return runBytes(of, this.addressOf(1), of.exchange(root), {
+          replyTimeout,
+          maxBuffer,
+          admits,
+          probe: runOptions.probe,
+        })
       }
       case 'files': {
         const folder = control!.dataFolderOf!(1)
@@ -210,9 +214,9 @@ export class CaseRound {
   }
 
   private createRunOptions(): CaseRunOptions {
-    const { root, spec } = this
+    const { root } = this
     const { target, parts, options, batch } = this.setup
-    const { suiteRoot, servers, probe, sessionIds } = parts
+    const { suiteRoot, servers, ownRequests, sessionIds } = parts
     const { replyTimeout = defaultReplyTimeout } = options
     const { addresses, zxidOffsets = [] } = target
     return {
@@ -228,7 +232,7 @@ export class CaseRound {
       share: (work) => batch?.share(work) ?? work(),
       causeSnapshots: async () => {
         await servers.areCommitting()
-        const { zxid } = await askWithin(servers.clientOn(1)!, probe, replyTimeout)
+        const { zxid } = await askWithin(servers.clientOn(1)!, ownRequests.probe, replyTimeout)
         if (!(await causeSnapshots(this.runOptions.folders(), zxid, this.runOptions.catchUp)))
           this.clients.unchecked.push('whether the server took a snapshot')
       },
@@ -245,15 +249,16 @@ export class CaseRound {
       isServing: (server) => servers.isServing(this.numberOf(server)),
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
-      survey: (path, server) =>
-        suiteRoot.readSubtree(
-          path,
-          spec.zxid,
-          server === undefined ? undefined : servers.clientOn(this.numberOf(server)),
-        ),
+      survey: async (path, server) => {
+        const own = this.numberOf(server)
+        // A member that lags must not look like one that has diverged.
+        if (addresses.length > 1) await servers.isServing(own)
+        return suiteRoot.readSubtree(path, servers.clientOn(own)!)
+      },
       root,
       replyTimeout,
-      probe,
+      ...ownRequests,
+      pace: suiteRoot.pace,
       sessionIds,
       checkInterval: configuredFor(this.of, options).checkInterval ?? 0,
       // By default, the minimum session timeout is two ticks (SESSION-21).

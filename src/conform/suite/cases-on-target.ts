@@ -63,7 +63,7 @@ export class CasesOnTarget {
     const reason = this.findReasonToSkip(each)
     if (reason !== undefined) return skipped(each, reason)
     const isFine = ({ result, isClean }: Attempt) => result.outcome !== 'broken' && isClean
-    const work = () => this.runOnAll(each)
+    const work = () => this.options.running?.during(each, () => this.runOnAll(each)) ?? this.runOnAll(each)
     try {
       const { value, failure } = await (isAlone || needsTargetAlone(each, this.options)
         ? outages.runAlone(work, isFine, each)

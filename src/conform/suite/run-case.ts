@@ -2,7 +2,6 @@
  * The interpreter of conformance cases, called by `cases-on-target.ts`. It executes each step on the server under test (the "target") and on
  * the spec, which is the test oracle, and compares their outputs.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { parentOf } from '../../../spec/tree/paths.js'
@@ -39,6 +38,7 @@ import { blamePzxid, traceBack } from './oracle/first-deviation.js'
 import { readSlowly } from './oracle/slow-reader.js'
 import { raceSync } from './oracle/sync-race.js'
 import { type SendOptions, sendRequests } from './send-requests.js'
+import { sleepAtLeast } from './wait-until.js'
 
 export interface Outcome {
   readonly deviation: Deviation | undefined
@@ -68,8 +68,8 @@ export interface CaseRunOptions extends ExpiryOptions, SendOptions {
   readonly folders: () => readonly DataFolder[]
   /** Whether a quorum of the servers runs. */
   readonly areServing: () => boolean
-  /** Reads a znode and all below it through another connection, on the given server or on any. */
-  readonly survey: (path: string, server?: number) => Promise<Subtree>
+  /** Reads a znode and all below it through another connection, on the given server. */
+  readonly survey: (path: string, server: number) => Promise<Subtree>
   /** Waits for the other cases of its batch, and does the work once for all. */
   readonly share: <T>(work: () => Promise<T>) => Promise<T>
   /** Waits until every server has a snapshot of all writes so far. */
@@ -107,7 +107,7 @@ export class CaseRun {
     private readonly options: CaseRunOptions,
   ) {
     this.isSpread = serversOf(of) > 1
-    this.comparison = new OutputComparison(spec, this.transcript, options.isEnsemble)
+    this.comparison = new OutputComparison(spec, this.transcript, (each) => clients.receiveAll(each))
   }
 
   async run(): Promise<Outcome> {
@@ -245,7 +245,7 @@ export class CaseRun {
         await this.control(first)
         break
       case 'wait':
-        await this.wait(first.ms)
+        await sleepAtLeast(first.ms)
         break
       default:
         throw new Error(`${first.type} is not for a target that others may use`)
@@ -306,11 +306,6 @@ export class CaseRun {
     each.isIgnored = true
   }
 
-  private async wait(ms: number): Promise<void> {
-    const until = performance.now() + ms
-    while (performance.now() < until) await sleep(until - performance.now())
-  }
-
   private async disconnect(from: CaseClient | undefined): Promise<void> {
     if (from === undefined || from.client.isClosed) return
     await from.receiveAll()
@@ -332,6 +327,8 @@ export class CaseRun {
     })
     for (const { from } of sessions) skipIfEndless(from.client.response!.timeOut)
     for (const { from } of sessions) from.isSilent = true
+    // An ephemeral that has not reached the suite's own server must not count as deleted.
+    if (this.options.isEnsemble) await this.options.catchUp()
     this.spec.begin()
     for (const each of sessions) await awaitExpiry(each, this.options)
     // The sessions end in an unknown order, and the parent's Stat shows only the last zxid.
@@ -341,9 +338,9 @@ export class CaseRun {
     this.spec.expire(from.client.sessionId, parent?.pzxid)
   }
 
-  /** SESSION-25: each request renews a session, without any ping. A ping at the end shows that the session is alive. */
+  /** SESSION-25: each request renews a session, without any ping. A read at the end shows that the session is alive. */
   private async keep(requests: readonly Request[]): Promise<void> {
-    const { root } = this.options
+    const { root, probe } = this.options
     let longest = 0
     for (const request of requests) {
       await this.clients.connect({ ...newSession, client: request.op, timeOut: 1 })
@@ -351,8 +348,8 @@ export class CaseRun {
       from.renewal = placedRequest(request, root)
       longest = Math.max(longest, from.client.response?.timeOut ?? 0)
     }
-    await this.wait(this.timeToExpire(longest))
-    await this.request(requests.map(({ op }) => ({ type: 'request', client: op, request: { op: 'ping' } })))
+    await sleepAtLeast(this.timeToExpire(longest))
+    await this.request(requests.map(({ op }) => ({ type: 'request', client: op, request: probe })))
   }
 
   /** SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick. */
@@ -385,6 +382,7 @@ export class CaseRun {
   }
 
   private async reap(path: string): Promise<void> {
+    if (this.options.isEnsemble) await this.options.catchUp()
     this.spec.begin()
     await untilReaped(path, this.options, this.spec.endOfLife(path))
     this.spec.reap(path, (await this.options.statOf(parentOf(path)!))!.pzxid)
@@ -413,7 +411,7 @@ export class CaseRun {
     const watching = commands.filter(({ request }) => 'watch' in request && request.watch)
     const asking = commands.filter(({ request }) => request.op.includes('Watch'))
     for (const { client } of [...watching, ...asking])
-      await this.clients.latest(client)!.receiveAll(this.spec.zxid)
+      await this.clients.receiveAll(this.clients.latest(client)!)
   }
 
   private placed(request: Asked): Asked {

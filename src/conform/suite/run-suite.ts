@@ -9,6 +9,7 @@ import { type Case, hasFixedCourse, waits } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
 import { reusesZxid } from './oracle/deviation.js'
 import { findingsOf, interrupted, type Result, skipped } from './result.js'
+import { isOfSizes } from './generated/generated-cases.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './scripted-cases.js'
 import { linesFor } from './target/case-settings.js'
@@ -56,7 +57,8 @@ export async function runSuite(
   const all = [...cases.entries()].filter(([, each]) => each.combination === undefined)
   const combinations = cases.filter((each) => each.combination !== undefined)
   const alone = all.filter(([, each]) => needsTargetAlone(each, options))
-  const together = all.filter((each) => !alone.includes(each))
+  const sizes = all.filter(([, each]) => isOfSizes(each))
+  const together = all.filter((each) => !alone.includes(each) && !sizes.includes(each))
   const isEssential = ([, each]: Entry) => Number(classOfCase(each) === 'Essential')
   const inStage = (stage: Stage) =>
     together.filter(([, each]) => stageOf(each) === stage).sort((a, b) => isEssential(b) - isEssential(a))
@@ -119,6 +121,8 @@ export async function runSuite(
     await runTogether(visit, alone.slice(0, 1))
     await runQueued(visit, options.control)
     if (!isStaged) await runAllCombinations(visit)
+    // On a slow server they take most of the time, and would delay the replies to any other case.
+    for (const each of sizes) await runTogether(visit, [each])
   }
   const runAllCombinations = async (visit: Visit): Promise<void> => {
     if (combinations.length === 0) return

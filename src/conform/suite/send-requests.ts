@@ -8,13 +8,18 @@ import { interleaved } from './interleaved.js'
 import { DeviationError } from './oracle/deviation.js'
 import type { OverdueOptions } from './oracle/overdue.js'
 import { hasFailed, type ParallelSpec, placeOf } from './oracle/parallel-spec.js'
+import type { Pace } from './target/pace.js'
 import { closingTime } from './target/try-sessions.js'
 import { withLimit } from './with-limit.js'
 
 export interface SendOptions extends OverdueOptions {
   /** The target executes `closeSession` without a reply, which has been reported. */
   readonly closesSilently: boolean
+  readonly pace: Pace
 }
+
+/** A step with more writes only fills the tree, so they needn't all be pending at once. */
+const maxUnsplitWrites = 50
 
 interface OutgoingRequest {
   readonly from: CaseClient
@@ -47,6 +52,30 @@ async function sendTogether(
   spec: ParallelSpec,
   options: SendOptions,
 ): Promise<void> {
+  const { pace } = options
+  const requests: SettledRequest[] = []
+  const isSplit = countWrites(all) > maxUnsplitWrites
+  for (let at = 0; at < all.length;) {
+    const batch = all.slice(at, isSplit ? at + pace.window : undefined)
+    at += batch.length
+    const exchange = () => sendAndWait(batch, options)
+    const writes = countWrites(batch)
+    requests.push(...(await (isSplit ? pace.send(batch.length, exchange) : pace.sendBurst(writes, exchange))))
+  }
+  for await (const { from, xid, request, reply } of interleaved(inServedOrder(requests))) {
+    if (!spec.isOpen(from.id)) continue
+    if (reply === undefined && isSilent(request, options)) spec.closeSilently(from.id, xid)
+    else spec.request(from.id, xid, request, reply)
+  }
+}
+
+const countWrites = (all: readonly OutgoingRequest[]): number =>
+  all.filter(({ request }) => isWriteRequest(request)).length
+
+async function sendAndWait(
+  all: readonly OutgoingRequest[],
+  options: SendOptions,
+): Promise<readonly SettledRequest[]> {
   const sent = all
     .filter(({ from }) => !from.client.isClosed)
     .map(({ from, request, length }) => ({
@@ -73,11 +102,7 @@ async function sendTogether(
         ['the connection is closed without a reply'],
       )
   }
-  for await (const { from, xid, request, reply } of interleaved(inServedOrder(requests))) {
-    if (!spec.isOpen(from.id)) continue
-    if (reply === undefined && isSilent(request, options)) spec.closeSilently(from.id, xid)
-    else spec.request(from.id, xid, request, reply)
-  }
+  return requests
 }
 
 const refusedFrame = (length: number): DeviationError =>

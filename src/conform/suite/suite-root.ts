@@ -1,6 +1,6 @@
 /**
  * Manages the scratch znode of a conformance run on the server under test (the "target"), with a child for each case. Setup and teardown need
- * only `create`, `delete` and `getChildren`.
+ * only `create`, `delete`, `exists` and `getChildren`.
  *
  * The layout is `/zoospec-ID/1`, `/zoospec-ID/2`, … for the cases, and the ephemeral `/zoospec-ID/running`. Cases with quotas
  * also get the same path below `/zookeeper/quota` (`quotas`), in runs that may write there.
@@ -21,13 +21,15 @@ import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
 import { formatError } from '../../compare/traces/format-event.js'
 import { UnusableTarget } from '../io/unusable-target.js'
-import { maxPendingRequests } from './generated/sizes.js'
 import { severalAtOnce } from './scripted-cases.js'
 import { askWithin, missingOperation, noAnswerOf } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './oracle/parallel-spec.js'
 import type { ReadZnode, Subtree } from './oracle/read-subtree.js'
-import { correctZxid, type Feature, type Target, type ZxidOffset } from './target/target.js'
+import { lookUp } from './target/own-requests.js'
+import { maxPendingRequests, Pace } from './target/pace.js'
+import type { Feature, Target } from './target/target.js'
+import { waitUntil } from './wait-until.js'
 import { isBelow } from './write-guard.js'
 
 /** The name of the suite's znode, and its data. */
@@ -49,7 +51,8 @@ export class SuiteRoot {
   private readonly made = new Set<string>()
   /** Whether the target has an operation, as far as it is known. */
   offers: (feature: Feature) => boolean = () => true
-  zxidOffsets: readonly ZxidOffset[] = []
+  /** The cases share it with the clean-up. */
+  readonly pace = new Pace()
   /** The final clean-up has begun, so nothing may be created. */
   isClosed = false
 
@@ -99,6 +102,8 @@ export class SuiteRoot {
   private async isRunning(root: string): Promise<boolean> {
     if ((await this.statOf(runningPath(root))) !== undefined) return true
     await sleep(startupTime)
+    // After a write, a lagging server has the marker too.
+    await this.createChild('cleaning')
     return (await this.statOf(runningPath(root))) !== undefined
   }
 
@@ -118,7 +123,7 @@ export class SuiteRoot {
     const nodes = new Map(
       paths.map((path) => [path, newZnode(zxid, path === this.root ? purpose : undefined)]),
     )
-    await this.waitForServers(zxid)
+    await this.waitForServers(root)
     return { root, initial: { settings, zxid, nodes, address: clientAddress, since } }
   }
 
@@ -137,47 +142,29 @@ export class SuiteRoot {
     return { root: this.root, initial: { settings, zxid: 0n, nodes: new Map(), address: clientAddress } }
   }
 
-  /** Waits until all servers have applied the case's initial writes. */
-  private async waitForServers(zxid: Zxid): Promise<void> {
+  /** Waits until all servers show a new znode. */
+  private async waitForServers(path: string): Promise<void> {
     const limit = 3 * this.replyTimeout
-    for (const other of this.clients.slice(1))
-      if (!(await this.waitUntilApplied(other, zxid, limit)))
+    const read = lookUp(path, this.offers)
+    if (read === undefined) return
+    for (const other of this.clients.slice(1)) {
+      const isShown = async () =>
+        (await askWithin(other, read, this.replyTimeout)).err !== ErrorCode.NoNode || undefined
+      if ((await waitUntil(isShown, limit, 2)) === undefined)
         throw new UnusableTarget(`a server of the ensemble is ${limit / 1000} s behind the others`)
-  }
-
-  /** @returns whether a client's server applies a write within `limit` milliseconds */
-  private async waitUntilApplied(client: Client, zxid: Zxid, limit: number): Promise<boolean> {
-    const until = performance.now() + limit
-    const ping = () => askWithin(client, { op: 'ping' }, this.replyTimeout)
-    while (correctZxid(this.zxidOffsets, 'ping', await ping()).zxid < zxid) {
-      if (performance.now() > until) return false
-      await sleep(2)
     }
-    return true
   }
 
-  /** A znode's Stat, read through the suite's own connection; undefined if it doesn't exist. */
+  /** A znode's Stat on the suite's own server, which may lag; undefined if it doesn't exist. */
   async statOf(path: string): Promise<Stat | undefined> {
     if (!this.offers('exists')) return undefined
-    const read = async () => {
-      const { result } = await this.ask({ op: 'exists', path, watch: false })
-      return result?.op === 'exists' ? result.stat : undefined
-    }
-    const stat = await read()
-    if (stat !== undefined || this.clients.length === 1) return stat
-    // A lagging server lacks a new znode, which must not count as deleted.
-    await this.ask({ op: 'sync', path })
-    return read()
+    const { result } = await this.ask({ op: 'exists', path, watch: false })
+    return result?.op === 'exists' ? result.stat : undefined
   }
 
-  /** A znode and all below it, after the write `zxid`. A server that never applies that write shows its older tree. */
-  async readSubtree(path: string, zxid: Zxid, reader = this.clients[0]!): Promise<Subtree> {
+  /** A znode and all below it, on the reader's server. */
+  async readSubtree(path: string, reader: Client): Promise<Subtree> {
     const ask = (request: Request) => askWithin(reader, request, this.replyTimeout)
-    if (this.clients.length > 1) {
-      await ask({ op: 'sync', path })
-      // An early answer to `sync` has cases of its own, and must not look like diverging trees.
-      await this.waitUntilApplied(reader, zxid, this.replyTimeout)
-    }
     const found = new Map<string, ReadZnode>()
     const visit = async (at: string): Promise<void> => {
       const [data, children] = await Promise.all([
@@ -206,14 +193,13 @@ export class SuiteRoot {
   /** Deletes a subtree, as far as this client's permissions allow. Returns whether it is gone. */
   async deleteSubtree(path: string): Promise<boolean> {
     if (!this.offers('delete')) return false
-    if (this.clients.length > 1) await this.ask({ op: 'sync', path })
     return this.remove(path)
   }
 
   private async remove(path: string, hasOpenedAcl = false): Promise<boolean> {
     const names = await this.childrenOf(path)
     await severalAtOnce(names, maxPendingRequests, (name) => this.removeChild(path, name))
-    const { err } = await this.ask({ op: 'delete', path, version: -1 })
+    const { err } = await this.pace.send(1, () => this.ask({ op: 'delete', path, version: -1 }))
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
     // An ACL may have kept the children from being deleted (NotEmpty). In a protocol variant, it may protect the znode itself.
     const isProtected = err === ErrorCode.NotEmpty || err === ErrorCode.NoAuth

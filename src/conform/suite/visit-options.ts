@@ -2,6 +2,7 @@
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
 import type { VariantSpec } from './oracle/variant-spec.js'
+import type { RunningCases } from './running-cases.js'
 import type { StatedSettings } from './target/configured.js'
 import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'
@@ -30,6 +31,8 @@ export interface VisitOptions {
   readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */
   readonly onOutage?: (outage: Outage) => void
+  /** @internal Notes the cases that are running. */
+  readonly running?: RunningCases
   /** @internal Computes the expected answers in place of the spec. */
   readonly variantSpec?: VariantSpec
 }

@@ -12,7 +12,8 @@ import { CasesOnTarget } from './cases-on-target.js'
 import { Commits } from './target/commits.js'
 import { findNeededFeatures } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
-import { Heartbeat, probeRequest } from './target/heartbeat.js'
+import { Heartbeat } from './target/heartbeat.js'
+import { chooseOwnRequests } from './target/own-requests.js'
 import { countAcceptedConnections, availableConnections, probe } from './target/probe.js'
 import { detectSessionBounds, type SessionBounds } from './target/session-bounds.js'
 import { runReduced } from './target/omit-features.js'
@@ -74,7 +75,7 @@ export class Interrupted extends Error {
 }
 
 /** What the stages of a visit share. */
-interface Parts extends Omit<SuiteParts, 'probe'> {
+interface Parts extends Omit<SuiteParts, 'ownRequests'> {
   readonly commits: Commits
   readonly connections: number
   readonly trial: Omit<TryOptions, 'untried'>
@@ -167,9 +168,9 @@ class SuiteOnTarget {
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers
     if (earlier === undefined) {
-      heartbeat.start(probeRequest(offers))
+      heartbeat.start(chooseOwnRequests(offers))
       await this.unlessStopped(this.deleteLeftovers(suiteRoot))
-      if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
+      if (offers('create')) await this.unlessStopped(commits.start(clients, offers('delete')))
     }
     // Each probe needs znodes that don't exist yet.
     const root = isFirstStage ? await suiteRoot.createChild('first') : suiteRoot.root
@@ -184,14 +185,13 @@ class SuiteOnTarget {
         : await this.unlessStopped(probe(known, options))
     for (const each of [ofBounds, ...ofProbes]) if (each !== undefined) this.report(each)
     this.target = target
-    suiteRoot.zxidOffsets = target.zxidOffsets ?? []
     if (clients.some(({ isClosed }) => isClosed)) await this.unlessStopped(outages.check())
     const { lost } = outages
     const isNeeded = (feature: Feature) => feature === 'create' || (trial.needed?.has(feature) ?? true)
     const faults = [...tried.faults].flatMap(([feature, fault]) => (isNeeded(feature) || lost ? [fault] : []))
     if (lost !== undefined && !wasLost && !faults.some(({ deviation }) => deviation!.rule === 'WIRE-44'))
       this.report(lostServer(lost))
-    const cases = new CasesOnTarget(target, { ...parts, probe: heartbeat.probe }, options)
+    const cases = new CasesOnTarget(target, { ...parts, ownRequests: heartbeat.requests }, options)
     this.cases = cases
     return {
       target,

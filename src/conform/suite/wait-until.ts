@@ -20,3 +20,9 @@ export async function waitUntil<T>(
 export async function holdsWithin(condition: () => boolean, within: number): Promise<boolean> {
   return (await waitUntil(() => condition() || undefined, within)) ?? false
 }
+
+/** A timer may fire a little early. */
+export async function sleepAtLeast(ms: number): Promise<void> {
+  const until = performance.now() + ms
+  while (performance.now() < until) await sleep(until - performance.now())
+}

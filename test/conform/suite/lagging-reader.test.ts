@@ -1,35 +1,28 @@
-/** The suite's own connection may be at a server that lags behind that of a case's client. */
+/** The suite's own connections may be at members that lag. */
 import test from 'ava'
+import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { ErrorCode, type Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
 import { SuiteRoot } from '../../../src/conform/suite/suite-root.js'
+import type { Target } from '../../../src/conform/suite/target/target.js'
 
-test('SERVICE-25: a znode that has not reached a server yet does not count as deleted', async (t) => {
-  const stat = { version: 0 }
-  let hasSynced = false
-  const request = async ({ op }: Request) => {
-    hasSynced ||= op === 'sync'
-    return hasSynced ? { err: ErrorCode.Ok, result: { op, stat } } : { err: ErrorCode.NoNode }
-  }
-  const lagging = { events: [], request } as unknown as Client
-  t.like(await new SuiteRoot([lagging, lagging], '/root', 60_000).statOf('/root/new'), stat)
-})
-
-/** Reads a subtree from a server that answers `sync` at once, and applies one write for each ping, up to `lastZxid`. */
-function readAfterWrite3(lastZxid: bigint, replyTimeout: number) {
-  let zxid = 0n
-  const request = async ({ op }: Request) => {
-    if (op === 'ping' && zxid < lastZxid) zxid++
-    return { err: ErrorCode.Ok, zxid, result: { op, data: null, stat: { mzxid: zxid }, children: [] } }
-  }
-  const lagging = { events: [], request } as unknown as Client
-  return new SuiteRoot([lagging, lagging], '/root', replyTimeout).readSubtree('/root', 3n)
+/** Creates a case's znode, which the second member shows at its nth read. No reply has a zxid or a Stat. */
+async function countReads(nth: number, replyTimeout: number): Promise<number> {
+  let reads = 0
+  const request = async ({ op }: Request) => ({
+    zxid: 0n,
+    err: op === 'exists' && ++reads < nth ? ErrorCode.NoNode : ErrorCode.Ok,
+  })
+  const client = { events: [], request } as unknown as Client
+  const target = { settings: defaultSettings } as Target
+  await new SuiteRoot([client, client], '/root', replyTimeout).createCaseRoot(target, false)
+  return reads
 }
 
-test('BROADCAST-74: trees are compared after the last write, even if sync is answered early', async (t) => {
-  t.is((await readAfterWrite3(3n, 60_000)).get('/root')!.stat.mzxid, 3n)
+test('a case starts when each member shows its znode', async (t) => {
+  t.is(await countReads(3, 60_000), 3)
 })
 
-test('BROADCAST-74: a server that never applies the last write shows its older tree', async (t) => {
-  t.is((await readAfterWrite3(1n, 50)).get('/root')!.stat.mzxid, 1n)
+test('no case starts if a member never shows its znode', async (t) => {
+  await t.throwsAsync(countReads(Infinity, 10), { message: /behind the others/ })
 })

@@ -1,9 +1,10 @@
 /** The suite finds the case that ended the target when several were running. */
 // runner: computes
 import test from 'ava'
+import type { Client } from '../../../src/client/recording-client.js'
 import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
-import { Outages } from '../../../src/conform/suite/target/outages.js'
-import type { Failure, TargetServers } from '../../../src/conform/suite/target/target-servers.js'
+import { type Outage, Outages } from '../../../src/conform/suite/target/outages.js'
+import { type Failure, TargetServers } from '../../../src/conform/suite/target/target-servers.js'
 
 const failure: Failure = { code: 'down', text: 'went down', isPermanent: false }
 
@@ -33,4 +34,41 @@ test('work that ends the target fails at once', async (t) => {
     () => false,
   )
   t.deepEqual(found, { value: 'broken', failure })
+})
+
+/** A server whose health check fails while `isBusy`. Its sockets and its restart are out of reach. */
+function watch(isBusy: () => boolean) {
+  const client = { isClosed: false, destroy() {} } as Client
+  const health = {
+    hasAnswered: true,
+    isAnswering: async () => !isBusy(),
+    isCommitting: async () => true,
+    forgetSilence() {},
+  }
+  const control = { renew: () => Promise.reject(new Error('no restart')) }
+  const parts = [[{}, {}], control, [client, client], {}, health, health, 1, {}]
+  const recorded: Outage[] = []
+  const servers = new TargetServers(...(parts as unknown as ConstructorParameters<typeof TargetServers>))
+  return { recorded, supervisor: new Outages(servers, (outage) => recorded.push(outage)) }
+}
+
+test('a server that answers once the load has stopped has no outage, and the late work is repeated alone', async (t) => {
+  let load = 0
+  const { recorded, supervisor } = watch(() => load > 0)
+  const run = (turns: number) =>
+    supervisor.run(async () => {
+      const others = load++
+      for (let left = turns; left > 0; left--) await new Promise(setImmediate)
+      load--
+      return others === 0
+    }, Boolean)
+  const [long, late] = [run(20), run(1)]
+  t.deepEqual([await long, await late, recorded], [{ value: true }, { value: true }, []])
+})
+
+test('a server that is silent without load too is lost', async (t) => {
+  const { recorded, supervisor } = watch(() => true)
+  const { failure: found } = await supervisor.run(async () => false, Boolean)
+  t.like(found, { isPermanent: true })
+  t.regex(recorded[0]!.text, /^stopped responding/)
 })

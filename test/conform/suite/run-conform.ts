@@ -12,5 +12,5 @@ export async function runConformUntil(
   const output = kept()
   const code = await conformWith(args, output, signal)
   // On a busy machine, lines of progress precede the message.
-  return { code, text: output.text() || output.said().replaceAll(/^\d+ of \d+ cases played\n/gm, '') }
+  return { code, text: output.text() || output.said().replaceAll(/^\d+ of \d+ cases played.*\n/gm, '') }
 }

@@ -1,5 +1,5 @@
 /** Wire-format tests of `zoospec conform` for the encoding of records: raw bytes to send, and hexadecimal patterns of the replies. */
-import { any, ask, buffer, end, hex, int, long, no, part, ping } from './by-hand.js'
+import { any, ask, buffer, end, hex, int, long, no, part } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 
 /** A pattern for the `Stat` of an unchanged znode: zxids, times, versions, owner, lengths. */
@@ -136,7 +136,7 @@ export const recordExchanges: Exchanges = (at) => [
   {
     rule: 'WIRE-53',
     title: 'createSession is the server’s own, and refused',
-    sent: [ask(5, -10, int(10_000)), ping],
+    sent: [ask(5, -10, int(10_000)), ask(6, 3, buffer('/'), no)],
     replies: [{ xid: 5, err: -6, body: '', zxid: -1n }],
     closes: true,
     isOursAlone: true,

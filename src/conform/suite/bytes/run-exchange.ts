@@ -3,9 +3,10 @@
  * wrong field.
  *
  * An expected ("due") frame is a regular expression over its hexadecimal digits, two per byte. `hello` is the handshake and
- * `welcome` its response. Unless the server must close the connection, a final ping shows that it is still open.
+ * `welcome` its response. Unless the server must close the connection, the suite's `probe` follows the last reply, to show
+ * that it is still open.
  */
-import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
 import type { Outcome } from '../run-case.js'
@@ -14,9 +15,11 @@ import type { Address } from '../target/target.js'
 import {
   requestNames,
   JuteReader,
+  JuteWriter,
   readConnectResponse,
   readResult,
   unreadField,
+  writeRequest,
 } from '../../../core/wire/index.js'
 import { nothing } from '../../../base/text/changed-part.js'
 import { formatHex } from '../../../core/tree/zxid.js'
@@ -29,7 +32,9 @@ import {
   wrongField,
 } from '../oracle/wrong-output.js'
 import { wrongBytes } from '../oracle/wrong-bytes.js'
-import { any, headerOf, hello, ping } from './by-hand.js'
+import { isProbeXid, probeXid } from '../case-client.js'
+import { usualRequests } from '../target/own-requests.js'
+import { any, headerOf, hello } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 import { masked } from '../oracle/failure-code.js'
 
@@ -56,6 +61,7 @@ interface ExchangeOutcome {
 }
 
 interface BytesOptions {
+  readonly probe: Request
   readonly replyTimeout: number
   /** The target's `jute.maxbuffer`, if it is known. */
   readonly maxBuffer: number | undefined
@@ -68,7 +74,7 @@ export async function runBytes(
   { rules }: Case,
   address: Address,
   asked: Exchange,
-  { replyTimeout, maxBuffer, admits }: BytesOptions,
+  { replyTimeout, maxBuffer, admits, probe }: BytesOptions,
 ): Promise<Outcome> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
   const first = asked.hello ?? hello()
@@ -77,7 +83,7 @@ export async function runBytes(
     Buffer.concat([afterHandshake, ...sent]),
   )
   if (!streams.every(admits)) return { deviation: undefined, transcript: [] }
-  const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, replyTimeout)
+  const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, replyTimeout, probe)
   if (wrong === undefined) return { deviation: undefined, transcript }
   const { isUnclear = false, ...found } = wrong
   return { deviation: { rule: rules[0]!, ...found, line: undefined }, isUnclear, transcript }
@@ -88,29 +94,27 @@ export async function runExchange(
   address: Address,
   asked: Exchange,
   replyTimeout: number,
+  probe = usualRequests.probe,
 ): Promise<ExchangeOutcome> {
+  const compare = (each: Exchange) => compareExchange(address, each, replyTimeout, probe)
+  const run = (each: Exchange) => runExchange(address, each, replyTimeout, probe)
   const { helloAfter, ...rest } = asked
   if (helloAfter !== undefined) {
-    const opened = await compareExchange(address, { rule: asked.rule, title: asked.title }, replyTimeout)
+    const opened = await compare({ rule: asked.rule, title: asked.title })
     if (opened.welcome === undefined) return opened
     const { sessionId: id, passwd } = readConnectResponse(new JuteReader(opened.welcome))
-    const { wrong, transcript } = await runExchange(
-      address,
-      { ...rest, hello: helloAfter({ id, passwd }) },
-      replyTimeout,
-    )
+    const { wrong, transcript } = await run({ ...rest, hello: helloAfter({ id, passwd }) })
     return { wrong, transcript: [...opened.transcript, ...transcript] }
   }
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
-  const first =
-    asked.before && (await compareExchange(address, { rule, title, ...asked.before }, replyTimeout))
+  const first = asked.before && (await compare({ rule, title, ...asked.before }))
   if (first?.wrong !== undefined) return first
-  const outcome = await compareExchange(address, asked, replyTimeout)
+  const outcome = await compare(asked)
   if (outcome.wrong === undefined || otherwise.length === 0) return outcome
   // `otherwise` is a second permitted behaviour, as a series of exchanges that must all pass.
   const transcript: string[] = []
   for (const [at, each] of otherwise.entries()) {
-    const { wrong, transcript: lines } = await runExchange(address, { rule, title, ...each }, replyTimeout)
+    const { wrong, transcript: lines } = await run({ rule, title, ...each })
     transcript.push(...lines)
     // If only the last of several fails, the server has evidently chosen this behaviour. Otherwise report the original failure.
     if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : outcome
@@ -134,22 +138,24 @@ async function compareExchange(
   address: Address,
   asked: Exchange,
   replyTimeout: number,
+  probe: Request,
 ): Promise<ExchangeOutcome> {
-  const { sent = [], closes = false, welcome = welcomes } = asked
+  const { sent = [], replies = [], closes = false, welcome = welcomes } = asked
   const greeting = asked.hello ?? hello()
-  const then = [...sent, ...(closes ? [] : [ping])]
-  const replies = [...(asked.replies ?? []), ...(closes ? [] : [pong])]
+  const last = closes ? undefined : encodeProbe(probe)
   const expectedFrames: readonly ExpectedFrame[] = [
     ...(welcome === null ? [] : [{ pattern: welcome, op: 'connect' } as const]),
-    ...replies.map((each) => ({ pattern: patternOf(each), op: operationOf(each, then) })),
+    ...replies.map((each) => ({ pattern: patternOf(each), op: operationOf(each, sent) })),
   ]
-  // Reads one frame more than expected, because a surplus one is an error too. If the connection stays open, it doesn't wait for that.
-  const wanted = closes ? expectedFrames.length + 1 : expectedFrames.length
+  // One more frame is the probe's reply, or a surplus one.
+  const wanted = expectedFrames.length + 1
   const began = performance.now()
-  const { frames, rest, ...end } = await exchange(address, [greeting], wanted, { then, replyTimeout })
+  const { rest, ...end } = await exchange(address, [greeting], wanted, { then: sent, last, replyTimeout })
+  const probed = closes ? undefined : end.frames.slice(expectedFrames.length).find(answersProbe)
+  const frames = end.frames.filter((each) => each !== probed)
   const closed = end.closed && !(closes && performance.now() - began >= idleLimit(frames[0]))
   const transcript = [
-    ...[greeting, ...then].map((each) => `> ${shortened(each)}`),
+    ...[greeting, ...sent].map((each) => `> ${shortened(each)}`),
     ...frames.map((each) => `< ${shortened(each)}`),
     ...(closed ? ['< closed'] : []),
   ]
@@ -183,10 +189,13 @@ async function compareExchange(
   }
   if (frames.length > expectedFrames.length)
     return wrong('surplus-frame', 'the server sends more than is due')
-  if (closed !== closes)
-    return closed
-      ? wrong('closed', 'the connection is closed')
-      : wrong('stays-open', 'the connection is not closed')
+  if (closes && !closed) return wrong('stays-open', 'the connection is not closed')
+  if (!closes && (probed === undefined || headerOf(probed).err === ErrorCode.SessionExpired)) {
+    const isSilent = probed === undefined && !closed
+    const cause = `the next request is not ${probed === undefined ? 'answered' : 'served'}${closed ? ', and the connection closed' : ''}`
+    const code = isSilent ? `unanswered ${probe.op}` : 'closed-without-reply'
+    return wrong(code, cause, ['the connection continues'], { cause })
+  }
   if (asked.text !== undefined && !asked.text.test(rest.toString()))
     return wrong(
       `wrong-text ${masked(rest.toString().split('\n')[0]!)}`,
@@ -236,7 +245,13 @@ function idleLimit(response: Buffer | undefined): number {
 /** The response to a new client: version 0, a timeout, an id, a password and the readOnly byte, which has a case of its own. */
 const welcomes = `00000000${any(12)}00000010${any(16)}(00)?`
 
-const pong: Reply = { xid: -2, err: 0, body: '' }
+function encodeProbe(probe: Request): Uint8Array {
+  const writer = new JuteWriter()
+  writeRequest(writer, probe.op === 'ping' ? Xid.ping : probeXid, probe)
+  return writer.take()
+}
+
+const answersProbe = (frame: Buffer): boolean => frame.length >= 16 && isProbeXid(headerOf(frame).xid)
 
 /** The request that a reply belongs to, by its xid. */
 function operationOf({ xid }: Reply, sent: readonly Buffer[]): ExpectedFrame['op'] {

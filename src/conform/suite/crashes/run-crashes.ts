@@ -40,7 +40,7 @@ export class CrashRun {
     private readonly spec: ParallelSpec,
     private readonly options: CaseRunOptions,
   ) {
-    this.comparison = new OutputComparison(spec, [], options.isEnsemble)
+    this.comparison = new OutputComparison(spec, [], (each) => clients.receiveAll(each))
     this.writers = new Writers(crashes, options)
   }
 

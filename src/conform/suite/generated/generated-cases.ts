@@ -38,6 +38,8 @@ export function shrinkCase(each: Case, share: number): Case | undefined {
   return { ...each, steps: parseLines(each.name, 'sizes.ts', lines)[0]!.steps }
 }
 
+export const isOfSizes = ({ file }: Case): boolean => file === 'src/conform/suite/generated/sizes.ts'
+
 /** They have 20,000 requests, so they are parsed only once. */
 let parsedSizes: readonly Case[] | undefined
 

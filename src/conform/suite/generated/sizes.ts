@@ -1,7 +1,5 @@
 /** Cases with the sizes of real applications. They find servers that cut a list, or do only the first part of a long job. */
-
-/** A quarter of Apache's default `globalOutstandingLimit`, so that a server keeps answering its other clients. */
-export const maxPendingRequests = 250
+import { maxPendingRequests } from '../target/pace.js'
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1)
 

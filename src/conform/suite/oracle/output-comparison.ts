@@ -18,12 +18,12 @@ export class OutputComparison {
 
   /**
    * @param transcript gets a line for each received message
-   * @param isEnsemble whether servers may lag behind each other
+   * @param receiveAll waits for each client's messages
    */
   constructor(
     private readonly spec: ParallelSpec,
     private readonly transcript: string[],
-    private readonly isEnsemble: boolean,
+    private readonly receiveAll: (each: CaseClient) => Promise<void>,
   ) {}
 
   /**
@@ -32,14 +32,13 @@ export class OutputComparison {
    */
   async compare(clients: readonly CaseClient[], mayBeBehind: boolean): Promise<void> {
     const { expected } = this.spec
-    const newest = this.isEnsemble ? this.spec.zxid : 0n
     for (const each of clients) {
       if (each.isIgnored) {
         each.newOutputs() // discards what a connection gets after its client has left it
         continue
       }
       if (!this.spec.isOpen(each.id)) await this.awaitEnd(each)
-      else if (!mayBeBehind || expected.first(each.id) !== undefined) await each.receiveAll(newest)
+      else if (!mayBeBehind || expected.first(each.id) !== undefined) await this.receiveAll(each)
       // A server that closes before its reply to `closeSession` can drop the messages before that reply too.
       if (this.spec.silentlyClosed.has(each.id)) this.compareBeforeCrash(each)
       else this.compareInOrder(each, each.newOutputs())

@@ -94,7 +94,7 @@ export class Session {
   }
 
   keepAlive(): void {
-    if (this.isPinging) this.client?.request(this.options.probe).then(this.noteAnswer, () => {})
+    if (this.isPinging) this.client?.request(this.options.keepAlive).then(this.noteAnswer, () => {})
   }
 
   drop(): void {

@@ -99,6 +99,7 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       "a digest that is nearly the right one is another user's",
     ],
   ],
+  [8, ['a ping is answered after the writes before it']],
 ])
 
 /** The first edition that has a case. A user's own case could run in every edition. */

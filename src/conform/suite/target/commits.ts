@@ -9,6 +9,7 @@ const minTimeoutMs = 1000
 export class Commits {
   /** Whether the check is enabled. */
   private isStarted = false
+  private canDelete = false
   private count = 0
   /** When a client sent the write that it has got no reply to, by `performance.now()`. */
   private readonly stuckSince = new WeakMap<Client, number>()
@@ -20,7 +21,8 @@ export class Commits {
   ) {}
 
   /** Enables the check if every server answers a first write. While it is disabled, all servers count as healthy. */
-  async start(clients: readonly Client[]): Promise<void> {
+  async start(clients: readonly Client[], canDelete: boolean): Promise<void> {
+    this.canDelete = canDelete
     const isAnswered = await Promise.all(clients.map((each) => succeeds(this.write(each))))
     this.isStarted = isAnswered.every(Boolean)
   }
@@ -36,9 +38,14 @@ export class Commits {
     return isAnswered
   }
 
+  /** Gives a server the whole reply timeout again. */
+  forgetSilence(client: Client): void {
+    this.stuckSince.delete(client)
+  }
+
   private async write(client: Client): Promise<void> {
     const path = `${this.root}/write-${++this.count}`
     await askWithin(client, creation(path), this.replyTimeout)
-    await askWithin(client, { op: 'delete', path, version: -1 }, this.replyTimeout)
+    if (this.canDelete) await askWithin(client, { op: 'delete', path, version: -1 }, this.replyTimeout)
   }
 }

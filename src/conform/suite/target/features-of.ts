@@ -98,7 +98,7 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
     case 'snapshotting':
       return ['create', 'delete']
     case 'keeping':
-      return ['ping', ...command.requests.flatMap(featuresOfRequest)]
+      return command.requests.flatMap(featuresOfRequest)
     case 'readingSlowly':
       return ['setData', 'getData', 'ping']
     case 'racing':
@@ -137,16 +137,13 @@ function isOpen(acl: readonly AskedAcl[] | null): boolean {
   return acl?.length === 1 && acl.every(({ id, perms }) => id.scheme === 'world' && perms === 31)
 }
 
-/**
- * The features of raw frames. After the handshake, each begins with 4 bytes of xid and 4 of opcode. Unless the server `closes`
- * the connection, the suite adds a ping.
- */
-function featuresOfBytes({ hello = Buffer.alloc(0), sent = [], closes, type }: Exchange): readonly Feature[] {
+/** The features of raw frames. After the handshake, each begins with 4 bytes of xid and 4 of opcode. */
+function featuresOfBytes({ hello = Buffer.alloc(0), sent = [], type }: Exchange): readonly Feature[] {
   const types = [...framesOf(hello).slice(1), ...sent.flatMap(framesOf)]
     .filter((frame) => frame.length >= 8)
     .map((frame) => frame.readInt32BE(4))
   const operations = [...types, ...(type === undefined ? [] : [type])].map((each) => names.get(each) ?? '')
-  return featuresOfAll([...operations, ...(closes === true ? [] : ['ping'])])
+  return featuresOfAll(operations)
 }
 
 /** The readable requests, without their lengths. */

@@ -1,28 +1,15 @@
-/** Pings all servers under test each second for `visit-target.ts`. That keeps the suite's own sessions alive, and detects unresponsive servers. */
-import type { Request } from '../../../../spec/vocabulary/index.js'
+/** Asks all servers under test each second for `visit-target.ts`. That keeps the suite's own sessions alive, and detects unresponsive servers. */
 import type { Client } from '../../../client/recording-client.js'
 import { askWithin } from '../ask-within.js'
-import type { Feature } from './target.js'
 import { succeeds } from '../with-limit.js'
-
-/** The request that only tests whether a server answers: `ping`, if the target has it. */
-export function probeRequest(isOffered: (feature: Feature) => boolean): Request {
-  const path = '/'
-  const candidates: readonly (Request & { readonly op: Feature })[] = [
-    { op: 'ping' },
-    { op: 'exists', path, watch: false },
-    { op: 'getData', path, watch: false },
-    { op: 'getChildren', path, watch: false },
-  ]
-  return candidates.find(({ op }) => isOffered(op)) ?? { op: 'ping' }
-}
+import { type OwnRequests, usualRequests } from './own-requests.js'
 
 const second = 1000
 /** The suite's own clients get millions of replies in a long run, and need none of the old ones. */
 const maxEvents = 10_000
 
 export class Heartbeat {
-  probe: Request = { op: 'ping' }
+  requests = usualRequests
   private timer: NodeJS.Timeout | undefined
   /** When a client was last answered, by `performance.now()`. */
   private readonly answered = new WeakMap<Client, number>()
@@ -35,10 +22,14 @@ export class Heartbeat {
     private readonly replyTimeout: number,
   ) {}
 
-  start(probe: Request): void {
-    this.probe = probe
+  start(requests: OwnRequests): void {
+    this.requests = requests
     this.timer = setInterval(() => {
-      for (const client of this.clients) void this.beat(client).catch(() => {})
+      for (const client of this.clients) {
+        void this.beat(client).catch(() => {})
+        // A faulty server may renew a session by only one of the two.
+        if (requests.keepAlive !== requests.probe) void succeeds(client.request(requests.keepAlive))
+      }
     }, second)
   }
 
@@ -52,8 +43,13 @@ export class Heartbeat {
     return succeeds(this.beat(client, Math.max(second, this.replyTimeout - silent)))
   }
 
+  /** Gives a server the whole reply timeout again. */
+  forgetSilence(client: Client): void {
+    this.answered.delete(client)
+  }
+
   private async beat(client: Client, replyTimeout = this.replyTimeout): Promise<void> {
-    await askWithin(client, this.probe, replyTimeout)
+    await askWithin(client, this.requests.probe, replyTimeout)
     this.answered.set(client, performance.now())
     this.hasAnswered = true
     if (client.events.length > maxEvents && !client.isClosed) client.events.length = 0

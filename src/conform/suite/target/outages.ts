@@ -1,6 +1,7 @@
 /**
  * Supervises the server under test (the "target") during a conformance run: detects that it has crashed, hangs or commits no writes, and
- * restarts it. To isolate the case that caused the outage, the suite reruns the cases in flight one at a time.
+ * restarts it. To isolate the case that caused the outage, the suite reruns the cases in flight one at a time. It does
+ * the same, without an outage, if the target answers again once the suite has stopped its load.
  */
 import { NoAnswer } from '../ask-within.js'
 import type { Case } from '../case.js'
@@ -29,6 +30,11 @@ export class Outages {
   private suspects = 0
   private runningCheck: Promise<Failure | undefined> | undefined
   private readonly running = new Set<Case>()
+  /** The concurrent work that is sending requests. */
+  private readonly load = new Set<Promise<unknown>>()
+  /** Set while a check needs a target without load. It holds the cases that were running before. */
+  private stoppedCases: readonly Case[] | undefined
+  private stopCount = 0
 
   constructor(
     private readonly servers: TargetServers,
@@ -37,8 +43,9 @@ export class Outages {
 
   /** Reports an outage. One that doesn't recur fails no case, and would otherwise go unnoticed. */
   record(failure: Failure): void {
-    this.suspects = this.running.size
-    this.onOutage?.({ ...failure, cases: [...this.running] })
+    const cases = this.stoppedCases ?? [...this.running]
+    this.suspects = cases.length
+    this.onOutage?.({ ...failure, cases })
   }
 
   /**
@@ -46,13 +53,16 @@ export class Outages {
    * @param isFine whether the result shows a running target, so that no check is needed
    */
   async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<WorkOutcome<T>> {
-    const { first, failure } = await this.during('together', of, async () => {
-      const before = this.outageCount
-      const first = await attempt(work)
+    const { first, failure, wasOverloaded } = await this.during('together', of, async () => {
+      const [before, stops] = [this.outageCount, this.stopCount]
+      const attempting = attempt(work)
+      this.load.add(attempting)
+      const first = await attempting.finally(() => this.load.delete(attempting))
       if ('value' in first && isFine(first.value)) return { first }
-      return { first, failure: this.outageCount === before ? await this.check() : outage('down') }
+      const failure = this.outageCount === before ? await this.check() : outage('down')
+      return { first, failure, wasOverloaded: this.stopCount !== stops }
     })
-    if (failure === undefined) return valueOf(first)
+    if (failure === undefined && wasOverloaded !== true) return valueOf(first)
     // Without a server there is no rerun. The first result counts only if no other case was running.
     if (this.lost !== undefined) return { ...(this.suspects === 1 && first), failure: this.lost }
     const repeat = async () => {
@@ -70,7 +80,11 @@ export class Outages {
       for (let times = 1; ; times++) {
         const found = await attempt(work)
         if ('value' in found && isFine(found.value)) return found
+        const stops = this.stopCount
         const failure = this.lost ?? (await this.check())
+        // The backlog of earlier work has kept it from beginning.
+        if (failure === undefined && 'error' in found && this.stopCount !== stops && times < maxAttempts)
+          continue
         if (failure === undefined) return valueOf(found)
         if ('value' in found) return { ...found, failure }
         // Work that couldn't begin didn't crash the target. Earlier work did, with a delay.
@@ -80,7 +94,8 @@ export class Outages {
   }
 
   private during<T>(mode: 'together' | 'alone', of: Case | undefined, work: () => Promise<T>): Promise<T> {
-    return this.lock[mode](() => {
+    return this.lock[mode](async () => {
+      while (this.stoppedCases !== undefined) await this.runningCheck
       if (of === undefined) return work()
       this.running.add(of)
       return work().finally(() => this.running.delete(of))
@@ -92,16 +107,26 @@ export class Outages {
     // A check that is under way may have missed the latest work.
     const earlier = await this.runningCheck
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
-    this.runningCheck ??= this.servers.checkServers().then((failure) => {
-      if (failure !== undefined) {
-        this.outageCount++
-        this.record(failure)
-      }
-      if (failure?.isPermanent === true) this.lost = failure
-      this.runningCheck = undefined
-      return failure
-    })
+    this.runningCheck ??= this.servers
+      .checkServers(() => this.stopLoad())
+      .then((failure) => {
+        if (failure !== undefined) {
+          this.outageCount++
+          this.record(failure)
+        }
+        if (failure?.isPermanent === true) this.lost = failure
+        this.runningCheck = undefined
+        this.stoppedCases = undefined
+        return failure
+      })
     return this.runningCheck
+  }
+
+  /** Starts no other work until the check has ended, and waits for the work that is running. */
+  private stopLoad(): Promise<unknown> {
+    this.stoppedCases = [...this.running]
+    this.stopCount++
+    return Promise.allSettled(this.load)
   }
 }
 

@@ -61,14 +61,17 @@ export async function detectBehaviour(
   variant?: Variant,
 ): Promise<Behaviour> {
   const usual = behaviourOf('3.8')
-  if (isMissing('create', 'setData', 'getData')) return usual
+  const read = (['getData', 'exists'] as const).find((op) => !isMissing(op))
+  if (isMissing('create') || read === undefined || (isMissing('setData') && isMissing('delete'))) return usual
   const client = await connect(address, undefined, replyTimeout)
   const ask = (request: Request) => askWithin(client, request, replyTimeout)
   const path = `${root}/release`
   await ask(creation(path))
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
-  await ask({ op: 'getData', path, watch: true })
-  for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
+  await ask({ op: read, path, watch: true })
+  const update = { op: 'setData', path, data, version: -1 } as const
+  const replacement = [{ op: 'delete', path, version: -1 } as const, creation(path)]
+  for (const change of isMissing('setData') ? replacement : [update, update]) await ask(change)
   const findsData = async (op: 'checkWatches' | 'removeWatches') =>
     !isMissing('removeWatches') && (await ask({ op, path, type: WatcherType.data })).err === ErrorCode.Ok
   const isFound = await findsData('checkWatches')
@@ -87,8 +90,8 @@ export async function detectBehaviour(
   const heardOf = (at: string) =>
     client.heard('notification').filter(({ notification: { event } }) => event.path === at)
   const changes = heardOf(path)
-  // Type 3 is NodeDataChanged. If `getData` has replaced the persistent watch, as in 3.8, the second change fires nothing.
-  const firesTwice = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
+  // Type 4 is NodeChildrenChanged. If the read has replaced the persistent watch, as in 3.8, the second change fires nothing.
+  const firesTwice = changes.filter(({ notification: { event } }) => event.type !== 4).length > 1
   // A variant of the machine `watches` has a table for each mode, however often they fire.
   const keepsWatchesByMode = firesTwice || variant?.machines['watches'] !== undefined
   return {

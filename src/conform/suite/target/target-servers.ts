@@ -203,10 +203,20 @@ export class TargetServers {
   /**
    * Checks that all running servers answer and commit. If one doesn't, restarts it if possible, or waits until its user does. Undefined if
    * all do.
+   * @param stopLoad resolves when the suite's other work has ended. A server that is only slow answers after that
    */
-  async checkServers(): Promise<Failure | undefined> {
+  async checkServers(stopLoad: () => Promise<unknown>): Promise<Failure | undefined> {
     const running = this.all.filter((each) => !this.down.has(each) && !this.paused.has(each))
-    const symptoms = await Promise.all(running.map((each) => this.symptomOf(each)))
+    const findSymptoms = () => Promise.all(running.map((each) => this.symptomOf(each)))
+    let symptoms = await findSymptoms()
+    if (symptoms.some(Boolean) && !symptoms.includes('down')) {
+      await stopLoad()
+      for (const client of this.connections.values()) {
+        this.heartbeat.forgetSilence(client)
+        this.commits.forgetSilence(client)
+      }
+      symptoms = await findSymptoms()
+    }
     const worst = allSymptoms.find((each) => symptoms.includes(each))
     if (worst === undefined) return undefined
     // The cause may be in any server of an ensemble, or in their data.
