@@ -87,6 +87,8 @@ export const stamped = {
   besideKeeper: change({ leader: stamps }, { from: change({}, { keeps: ['stamp'] }) }),
 }
 
+const mark = <Packet extends object>(packet: Packet): Packet => ({ ...packet, isMarked: true })
+
 /** A new learner refuses each INFORM of an old leader. The guard that it replaces also serves PROPOSAL. */
 const marksInforms = {
   leader: provide({
@@ -95,7 +97,8 @@ const marksInforms = {
         const each = leader.commitAcked(before)
         return {
           ...each,
-          sends: each.sends.map((sent) => ({ ...sent, packet: { ...sent.packet, isMarked: true } })),
+          sends: each.sends.map((sent) => ({ ...sent, packet: mark(sent.packet) })),
+          learners: each.learners.map((learner) => ({ ...learner, queue: learner.queue.map(mark) })),
         }
       }),
     },
