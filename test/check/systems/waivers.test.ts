@@ -123,6 +123,14 @@ test('BROADCAST-85: in the model composed, a hang in the last round is found', a
   t.is(await findViolation('composed', { rounds: 1, crashes: 0 }, losesBatch), 'BROADCAST-85, last try')
 })
 
+test('RECONFIGURATION-85: a change of members may need two rounds, and one that never commits is found', async (t) => {
+  const bounds = { removed: 1, rounds: 2, transactions: 0 }
+  t.is(await findViolation('composed', bounds), 'holds')
+  const ackOwn = leads.does((context) => (context.ensemble.pending ? context : leader.ackOwn(context)))
+  const stalls = variantOf('leader', provide({ actions: { ackOwn } }))
+  t.is(await findViolation('composed', { ...bounds, crashes: 0 }, stalls), 'RECONFIGURATION-85, last try')
+})
+
 const growing = { servers: 1, joining: 2, leaving: 0, messages: false }
 
 test('RECONFIGURATION-85: a leader that commits nothing after an override is found', async (t) => {
