@@ -52,7 +52,7 @@ export class SuiteRoot {
   /** Whether the target has an operation, as far as it is known. */
   offers: (feature: Feature) => boolean = () => true
   /** The cases share it with the clean-up. */
-  readonly pace = new Pace()
+  readonly pace: Pace
   /** The final clean-up has begun, so nothing may be created. */
   isClosed = false
 
@@ -66,7 +66,9 @@ export class SuiteRoot {
     readonly root: string,
     private readonly replyTimeout: number,
     private readonly mayWriteOutside = false,
-  ) {}
+  ) {
+    this.pace = new Pace(replyTimeout)
+  }
 
   /** Creates the suite's znode if it doesn't exist, and an ephemeral in it that marks the running suite. */
   async ensureRoot(): Promise<void> {

@@ -11,9 +11,12 @@ import { DeviatingServer } from './deviating-server.js'
 for (const members of [1, 2])
   test(`the load follows the pace of ${members === 1 ? 'a server' : 'an ensemble'}`, async (t) => {
     t.timeout(180_000)
-    const server = await DeviatingServer.start(t, { writeTime: 10 }, members)
+    const server = await DeviatingServer.start(t, { writeTime: 25 }, members)
     const text = [1, 2, 3]
-      .map((nth) => `# TREE-59: ${nth}\na: create /x\na: setData /x data={1..70}\n`)
+      .map(
+        (nth) =>
+          `# TREE-59: ${nth}\na: create /x\na: setData /x data={1..30}\n  b: setData /x data={1..30}\n`,
+      )
       .join('')
     const { faults, results } = await runSuite(server.addresses, parseCases(text, 'own.txt'), {
       replyTimeout: 60_000,
@@ -22,7 +25,7 @@ for (const members of [1, 2])
       [...faults, ...results].map(({ outcome }) => outcome),
       ['kept', 'kept', 'kept'],
     )
-    // The disk writes 100 in a second, and the cases have 210 to send.
+    // The disk writes 100 in 2.5 seconds, and the concurrent cases have 180 to send.
     t.true(server.maxBacklog < 140, `${server.maxBacklog} writes were pending`)
   })
 
