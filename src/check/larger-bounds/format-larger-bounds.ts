@@ -102,7 +102,7 @@ function formatCorner({ complete, states, walks, guidedSteps, differs, violates 
 }
 
 /** The row `small`: the largest small corners, by their number of servers. */
-export function formatSmallCorners({ small }: LargerBoundsResult, model: string): Rows {
+export function formatSmallCorners({ small }: Pick<LargerBoundsResult, 'small'>, model: string): Rows {
   if (small.length === 0) return []
   const names = Object.keys(smallRanges[model]!)
   const lists = [...new Set(small.map(({ servers }) => servers))].map((size) => {

@@ -3,6 +3,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { cornersAround } from '../larger-bounds/corners.js'
 import { featuresToAdd } from '../larger-bounds/demanded-bounds.js'
 import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import { combinationsAround } from '../larger-bounds/small-corners.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
 
@@ -13,6 +14,8 @@ export interface Trial {
   readonly isWalk: boolean
   /** Whether only its first states are explored. */
   readonly isCorner?: boolean
+  /** Whether it may be a small corner. Earlier ones can make it needless. */
+  readonly isSmall?: boolean
 }
 
 /** The least bounds in which a server that has served restarts, and a leader is elected again. */
@@ -115,7 +118,7 @@ export function planTrials(
   ])
 }
 
-/** Walks in each corner and with each feature that is off, then the states of the small corners. @param walked the bounds that get the features */
+/** Walks in each corner and with each feature that is off, then the states of the shallow and the small corners. @param walked the bounds that get the features */
 function cornerTrials(
   own: ModelRequest,
   walked: ModelRequest,
@@ -137,15 +140,23 @@ function cornerTrials(
     ...corners
       .filter(({ isShallow }) => isShallow)
       .map(({ request }) => ({ request, isWalk: false, isCorner: true })),
+    ...combinationsAround(own.bounds, model).map((bounds) => ({
+      request: at(bounds),
+      isWalk: false,
+      isCorner: true,
+      isSmall: true,
+    })),
   ]
 }
 
 /** Drops the trials that repeat an earlier one. */
 export function distinctTrials(trials: readonly Trial[]): readonly Trial[] {
   const keys = trials.map(
-    ({ request: { model, bounds }, isWalk }) => model + keyOfBounds({ ...bounds, isWalk, symmetry: false }),
+    ({ request: { model, bounds }, isWalk, isSmall = false }) =>
+      model + keyOfBounds({ ...bounds, isWalk, isSmall, symmetry: false }),
   )
-  return trials.filter((_, at) => keys.indexOf(keys[at]!) === at)
+  const firsts = new Map(keys.map((key, at) => [key, at] as const).toReversed())
+  return trials.filter((_, at) => firsts.get(keys[at]!) === at)
 }
 
 /** The same run with one leader and no fault. Empty for a model that can't fix its leader. */

@@ -5,6 +5,13 @@ import type { Verdict } from '../../check/engine/verdict.js'
 import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Engine } from '../../check/io/engine.js'
 import { oneThread } from '../../check/io/prober.js'
+import { formatSmallCorners } from '../../check/larger-bounds/format-larger-bounds.js'
+import {
+  findLargest,
+  isDecided,
+  type SmallRun,
+  smallStates,
+} from '../../check/larger-bounds/small-corners.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { changedMachines, ownChecks } from '../../check/model/model-options.js'
 import { formatBounds } from '../../check/report/format-counterexample.js'
@@ -27,8 +34,8 @@ import type { CheckPlan } from './check-plan.js'
 import type { ShownRuns } from './shown-runs.js'
 
 /** The limit of a default check's run, which adds only seconds. */
-const smallStates = 50_000
-const corner = { ...oneThread, states: 100_000 }
+const sampleStates = 50_000
+const corner = { ...oneThread, states: smallStates }
 const walks = { ...oneThread, walk: true, states: 12_000 }
 
 const aboutPackets =
@@ -66,7 +73,7 @@ export async function sampleUpgrade(
     const small = withRollout(trial.request, true)
     advice = describeSample(
       small,
-      await on.runCheck(small, { ...oneThread, states: smallStates }, () => {}, signal),
+      await on.runCheck(small, { ...oneThread, states: sampleStates }, () => {}, signal),
     )
     if (advice.verdict === 'violated') return advice
   }
@@ -152,7 +159,7 @@ export async function checkUpgrade(
   }
 
   const checked = await decide()
-  for (const { request, result } of everyMix.filter((each) => each !== decisive))
+  for (const { request, result } of everyMix.filter((each) => each !== decisive && !each.trial.isSmall))
     if (plan.json) await shown.show(request, result, {})
     else shown.add(request, result)
   const own = [variant, variant.from].flatMap((each) =>
@@ -183,7 +190,11 @@ function objectionFinder(
 ): FindObjection {
   const line = progressLine(output.aside, () => performance.now())
   return async (trials, rollout) => {
+    const name = rollout === true ? 'every mix' : rollout
+    const small = new Map<string, SmallRun[]>(trials.map(({ request }) => [request.model, []]))
     for (const trial of trials) {
+      const smallRuns = small.get(trial.request.model)!
+      if (trial.isSmall && isDecided(trial.request.bounds, smallRuns)) continue
       const request = withRollout(trial.request, rollout)
       const ran = await on.runCheck(
         request,
@@ -200,6 +211,10 @@ function objectionFinder(
         ran.distinct >= corner.states
       const result: CheckResult = isAtLimit ? { ...ran, verdict: 'found nothing' } : ran
       done.push({ trial, request, result })
+      if (trial.isSmall && passes(result)) {
+        smallRuns.push({ bounds: trial.request.bounds, complete: !isAtLimit })
+        continue
+      }
       const bounds = formatBounds(
         Object.fromEntries(Object.entries(trial.request.bounds).filter(([, value]) => value)),
       )
@@ -207,11 +222,12 @@ function objectionFinder(
         ? 'random walks'
         : `${isAtLimit ? 'the first ' : ''}${amount(result.distinct)} states`
       if (!json)
-        output.write(
-          `${rollout === true ? 'every mix' : rollout}: ${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${effort}\n`,
-        )
+        output.write(`${name}: ${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${effort}\n`)
       if (!passes(result)) return done.at(-1)
     }
+    for (const [model, runs] of json ? [] : small)
+      for (const [, explored] of formatSmallCorners({ small: findLargest(runs) }, model))
+        output.write(`${name}: no violation in ${model}, in ${explored}\n`)
     return undefined
   }
 }

@@ -200,6 +200,14 @@ test.serial('a mistake that needs four writes is found in a corner', async (t) =
   t.regex(output.text(), /every mix: violated in ensemble, .*transactions [4-9]/)
 })
 
+test.serial('a safe order has been explored in the small corners', async (t) => {
+  const output = kept()
+  const fixed = ['--servers', '2', '--observers', '0', '--forwarded', '0', ...calm]
+  const args = ['--variant', fileOf(t, 'hintInBroadcast'), '--upgrade', '--model', 'ensemble', ...fixed]
+  t.is(await checkWith(engine, [...args, '--workers', '1'], output, new AbortController().signal), 0)
+  t.regex(output.text(), /^every mix: no violation in ensemble, in all states .* 2 servers 1\/[5-8]\/0$/m)
+})
+
 test.serial('an old version must be a variant', async (t) => {
   await t.throwsAsync(run(fileOf(t, 'local', "from: 'release-1'")), {
     message: /from: variant must be an object/,
