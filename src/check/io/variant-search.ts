@@ -169,6 +169,7 @@ export class VariantSearch {
       this.options.onProbe?.(`${found.broken!.violation.rule} is violated; looking for smaller bounds`)
     const smallest = found && (await prober.fewestFlags(found))
     const searched = probes.filter((each) => each.walks === 0 && this.isNext(each) && !isBroken(each))
+    const { waived } = coveredByAll(probes.map(({ covered }) => covered))
     const isFinished = found === undefined && !this.options.signal.aborted
     const ahead: LargerBoundsResult = {
       tried:
@@ -183,6 +184,7 @@ export class VariantSearch {
         .map(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
       small: findLargest(probes.filter((each) => each.isSmall && !isBroken(each))),
       ...(this.budget.states === Infinity ? {} : { overBudget: this.findOverBudget() }),
+      ...(waived && { waived }),
       broken: smallest?.broken ?? null,
       ...(smallest === undefined ? {} : { repeat: prober.flagsFor(smallest) }),
     }

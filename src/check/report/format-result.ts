@@ -142,6 +142,7 @@ export function summaryRows(
   const repeat = ahead?.repeat
   const isOwn = repeat === undefined
   const hint = hintFor(request, byName)
+  const waived = [...new Set([...(result.covered.waived ?? []), ...(ahead?.waived ?? [])])]
   const isStuck = result.violations.some(({ violation }) => violation.kind === 'goal')
   const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
     ['repeat', !isOwn && `add ${repeat} to the command`],
@@ -183,7 +184,7 @@ export function summaryRows(
       result.verdict === 'found nothing' &&
         'goals in most states: walks check them only where they halt or circle',
     ],
-    ['waived', result.covered.waived && formatWaived(result.covered.waived)],
+    ['waived', waived.length > 0 && formatWaived(waived)],
     ...(result.covered.excused ?? []).map((each) => ['excused', formatExcused(each)] as const),
     ['elsewhere', elsewhere && formatElsewhere(elsewhere)],
     ['not run', notRun.length > 0 && formatNotRun(notRun, runnable)],

@@ -13,6 +13,7 @@ import { oneThread } from '../../../src/check/io/prober.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
+import { summaryRows } from '../../../src/check/report/format-result.js'
 import { smallEngine } from '../../support/small-engine.js'
 
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
@@ -84,6 +85,7 @@ async function search(
   const covered = (bounds: Bounds) => ({
     transitions: differsAt(bounds) ? unseen : [],
     exercised: differsAt(bounds),
+    ...(bounds['servers'] === 7 && { waived: ['no election'] as const }),
   })
   const on: Engine = {
     ...smallEngine(),
@@ -97,7 +99,7 @@ async function search(
     },
   }
   const run = { request: { model: 'ensemble', bounds: usual }, model: ensemble, result }
-  return { asked, ...(await searchBeyond(on, run, { workers, isThorough, signal: never })) }
+  return { asked, result, ...(await searchBeyond(on, run, { workers, isThorough, signal: never })) }
 }
 
 const isCorner = (bounds: Bounds) =>
@@ -119,6 +121,12 @@ test('the table names a corner whose walks have not ended', async (t) => {
     rows.filter((row) => row.at(-1)!.startsWith('nothing: ')).map(([servers]) => servers),
     ['7', '7'],
   )
+})
+
+test('the summary names an excuse that only a corner has used', async (t) => {
+  const { ahead, result } = await search(() => true)
+  const rows = summaryRows({ model: 'ensemble', bounds: usual }, result, { ahead })
+  t.regex(rows.find(([name]) => name === 'waived')![1], /election/)
 })
 
 test('a thorough search also takes many walks in the corners without a difference', async (t) => {
