@@ -37,7 +37,8 @@ export async function cleanUp(
       await servers.renew()
     } else {
       if (isStopping) await servers.restore()
-      if (!(await servers.areCommitting())) return { isClean: false }
+      const isServing = (await servers.areCommitting()) || (isStopping && (await servers.rejoin()))
+      if (!isServing) return { isClean: false }
       if (canRenew && isDestructive && isLast) await servers.renew()
       else for (const path of paths) await suiteRoot.deleteSubtree(path)
     }

@@ -29,7 +29,9 @@ export class DeviatingServer {
   readonly addresses: Address[] = []
   /** The most writes that have waited for the disk. */
   maxBacklog = 0
+  onRequest: ((frame: Buffer) => void) | undefined
   private backlog = 0
+  private readonly clients = new Set<Socket>()
   private diskFree = 0
 
   private constructor(
@@ -50,6 +52,11 @@ export class DeviatingServer {
     return server
   }
 
+  /** Closes all connections, as an election may. */
+  cut(): void {
+    for (const client of this.clients) client.destroy()
+  }
+
   /** @param lagging sends a member's notifications, which it delays until a reply would show their changes */
   private serve(client: Socket, lagging: Set<() => void> | undefined): void {
     const { alter, missing, hasOvertakingPings, writeTime } = this.deviation
@@ -61,11 +68,13 @@ export class DeviatingServer {
     const delayed: Buffer[] = []
     const catchUp = () => delayed.splice(0).forEach(send)
     lagging?.add(catchUp)
+    this.clients.add(client)
     let [isGreeted, isWelcome] = [false, false]
 
     const takeRequest = (frame: Buffer): unknown => {
       const op = isGreeted ? requestNames.get(frame.readInt32BE(4)) : undefined
       isGreeted = true
+      this.onRequest?.(frame)
       if (op === undefined) return behind.write(framed(frame))
       const xid = frame.readInt32BE(0)
       if (op === missing) return client.end(framed(refusal(xid)))
@@ -100,6 +109,7 @@ export class DeviatingServer {
     behind.on('close', () => inTurn(() => client.end()))
     client.on('close', () => {
       lagging?.delete(catchUp)
+      this.clients.delete(client)
       behind.destroy()
     })
     for (const socket of [client, behind]) socket.on('error', () => socket.destroy())

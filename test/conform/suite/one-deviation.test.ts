@@ -2,6 +2,7 @@
 // runner: alone, large
 import test from 'ava'
 import { type Case, hasCommand, serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
+import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { isOfSizes } from '../../../src/conform/suite/generated/generated-cases.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
@@ -93,3 +94,20 @@ for (const { name, op, deviation } of [zxidZero('ping'), overtaking, ...sampleOf
       for (const { case: each, outcome, deviation: found, why } of results)
         if (!featuresOf(each).has(op)) t.is(outcome, 'kept', `${each.name}: ${found?.why ?? why ?? ''}`)
     })
+
+test.serial('SERVICE-16: an election after the return of a member is no outage', async (t) => {
+  const server = await DeviatingServer.start(t, {}, 3)
+  const own = parseCases('# SERVICE-70: own\na: connect server=2\nserver 1: kill\nserver 1: start', 'own.txt')
+  let hasStarted = false
+  const control = { kill: async () => {}, start: async () => void (hasStarted = true) }
+  // The first write of the clean-up meets the election.
+  server.onRequest = (frame) => {
+    if (!hasStarted || !frame.includes('/write-')) return
+    hasStarted = false
+    server.cut()
+  }
+  const outages: Outage[] = []
+  const onOutage = (outage: Outage) => void outages.push(outage)
+  const { results } = await runSuite(server.addresses, own, { replyTimeout: 60_000, control, onOutage })
+  t.deepEqual([results[0]!.outcome, outages], ['kept', []])
+})

@@ -13,6 +13,8 @@ export class Heartbeat {
   private timer: NodeJS.Timeout | undefined
   /** When a client was last answered, by `performance.now()`. */
   private readonly answered = new WeakMap<Client, number>()
+  /** When a client was first seen, or has last pinged. */
+  private readonly pinged = new WeakMap<Client, number>()
   /** Whether any server has answered the probe request. */
   hasAnswered = false
 
@@ -27,8 +29,7 @@ export class Heartbeat {
     this.timer = setInterval(() => {
       for (const client of this.clients) {
         void this.beat(client).catch(() => {})
-        // A faulty server may renew a session by only one of the two.
-        if (requests.keepAlive !== requests.probe) void succeeds(client.request(requests.keepAlive))
+        this.keepAlive(client)
       }
     }, second)
   }
@@ -46,6 +47,15 @@ export class Heartbeat {
   /** Gives a server the whole reply timeout again. */
   forgetSilence(client: Client): void {
     this.answered.delete(client)
+  }
+
+  /** A faulty server may renew sessions only by pings. A member that has just started may close a connection at one, so they are rare. */
+  private keepAlive(client: Client): void {
+    const now = performance.now()
+    if (!this.pinged.has(client)) this.pinged.set(client, now)
+    if (now - this.pinged.get(client)! < client.response!.timeOut / 4) return
+    this.pinged.set(client, now)
+    void succeeds(client.request(this.requests.keepAlive))
   }
 
   private async beat(client: Client, replyTimeout = this.replyTimeout): Promise<void> {

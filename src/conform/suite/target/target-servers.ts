@@ -314,6 +314,16 @@ export class TargetServers {
     if (this.down.size > 0) await this.apply('start', [...this.down])
   }
 
+  /** SERVICE-16: a member that returns may cause an election, which closes connections. Returns whether all commit on new ones. */
+  async rejoin(): Promise<boolean> {
+    if (this.all.length === 1 || this.hasOneExited || !this.clients.some(({ isClosed }) => isClosed))
+      return false
+    this.dropClients()
+    await this.connectAll()
+    await this.suiteRoot.ensureRoot()
+    return this.areCommitting()
+  }
+
   /** Ensures that all servers run with these extra lines of zoo.cfg. A change restarts them without their data. */
   async runWith(lines: readonly string[]): Promise<void> {
     const { renewWith, linesInEffect = [] } = this.control ?? {}
