@@ -40,7 +40,7 @@ type CountedTransition = DefinedTransition & { readonly machine: string; readonl
 export interface UnreachedTransitions {
   /** Why these runs can't judge an upgrade; absent if they reached each change. */
   readonly unmixed?: string
-  /** The number of changed transitions that no run reached, although their changes ran on the same event elsewhere. */
+  /** The number of changed transitions that no run reached, although their changes ran elsewhere. */
   readonly assumed: number
 }
 
@@ -49,8 +49,14 @@ export function findUnreachedTransitions(
   variant: Variant,
   machines: readonly AnyStateMachine[],
   covered: readonly CoverageSummary[],
+  models: readonly Pick<ModelOption, 'never'>[],
 ): UnreachedTransitions {
   const counts = coveredByAll(covered).transitions
+  // No bound lets these models change members, so their verdict is about fixed members anyway.
+  const isExcluded = ({ event, rules }: DefinedTransition): boolean =>
+    models.every(
+      ({ never }) => never?.includes(event) || (never?.includes('RECONFIG') && isOfReconfiguration(rules)),
+    )
   const unreached = machines
     .filter(({ id }) => counts.some(({ machine }) => machine === id))
     .flatMap((machine) => {
@@ -61,7 +67,7 @@ export function findUnreachedTransitions(
           machine: machine.id,
           isReached: reached.some((other) => placeOf(other) === placeOf(each)),
         }))
-      return findUnreached(list(variant.from), list(variant))
+      return findUnreached(list(variant.from), list(variant), isExcluded)
     })
   const first = unreached.find(({ isMixedElsewhere }) => !isMixedElsewhere)?.transition
   return {
@@ -72,6 +78,9 @@ export function findUnreachedTransitions(
   }
 }
 
+const isOfReconfiguration = (rules: readonly string[]): boolean =>
+  rules.length > 0 && rules.every((rule) => rule.startsWith('RECONFIGURATION-'))
+
 const toCount = ({ guard, ...transition }: CountedTransition) => ({
   ...transition,
   ...(guard && { guard }),
@@ -81,8 +90,13 @@ const toCount = ({ guard, ...transition }: CountedTransition) => ({
 /**
  * A new or rewritten transition must be reached itself. A replaced guard or action must run on each event that uses it, in any
  * state, since it doesn't see the state. For a moved or removed transition, its state must get its event.
+ * @param isExcluded whether no model can take a transition; its functions may then run on any event
  */
-function findUnreached(before: readonly CountedTransition[], after: readonly CountedTransition[]) {
+function findUnreached(
+  before: readonly CountedTransition[],
+  after: readonly CountedTransition[],
+  isExcluded: (transition: DefinedTransition) => boolean,
+) {
   const reached = after.filter(({ isReached }) => isReached)
   const changed = after
     .filter(
@@ -92,10 +106,11 @@ function findUnreached(before: readonly CountedTransition[], after: readonly Cou
     .map((transition) => {
       const was = before.find((each) => isWrittenAlike(each, transition))
       const onEvent = reached.filter(({ event }) => event === transition.event)
+      const users = isExcluded(transition) ? reached : onEvent
       const isMixedElsewhere =
         was !== undefined &&
         (was.turn === transition.turn || onEvent.some(({ source }) => source === transition.source)) &&
-        functionsOf(transition).every((each) => [was, ...onEvent].some((other) => uses(other, each)))
+        functionsOf(transition).every((each) => [was, ...users].some((other) => uses(other, each)))
       return { transition, isMixedElsewhere }
     })
   const removed = before.filter(

@@ -133,6 +133,7 @@ export async function checkUpgrade(
       variant,
       specMachines,
       done.map((run) => run.result.covered),
+      models,
     )
 
   async function decide(): Promise<CheckedUpgrade> {
@@ -169,9 +170,7 @@ export async function checkUpgrade(
   const { assumed } = findUnreached()
   const assumes = [
     ...(assumed > 0 && namesOrder(checked.advice)
-      ? [
-          `changed transitions that no mix reaches (${assumed}) are as safe as the same change on the same event elsewhere`,
-        ]
+      ? [`changed transitions that no mix reaches (${assumed}) are as safe as the same change elsewhere`]
       : []),
     aboutPackets,
   ].join('; ')

@@ -19,13 +19,13 @@ const replacing = (...names: readonly string[]) =>
   })
 
 /** The result for runs that take every transition but the missed ones. */
-function findWithout(missed: RegExp, variant: Variant) {
+function findWithout(missed: RegExp, variant: Variant, never: readonly string[] = []) {
   const coverage = new Coverage()
   coverage.add(followerMachine, varied(followerMachine, variant))
   const transitions = coverage
     .covered()
     .transitions.map((each) => ({ ...each, taken: missed.test(placeOf(each)) ? 0 : 1 }))
-  return findUnreachedTransitions(variant, [followerMachine], [{ transitions }])
+  return findUnreachedTransitions(variant, [followerMachine], [{ transitions }], [{ never }])
 }
 
 test('a replaced action is mixed if it ran on the same event in another state', (t) => {
@@ -53,4 +53,11 @@ test('a change is what differs from the old version', (t) => {
   const from = version(replacing('answerPing'))
   t.deepEqual(findWithout(/PING/, { ...from, from }), { assumed: 0 })
   t.regex(findWithout(/PING/, { ...version(), from }).unmixed!, /PING/)
+})
+
+test('a check with fixed members only assumes the transitions of a reconfiguration', (t) => {
+  const [variant, never] = [version(replacing('flushLog')), ['RECONFIG', 'INFORMANDACTIVATE']]
+  t.deepEqual(findWithout(/INFORMANDACTIVATE|UPTODATE 2/, variant, never), { assumed: 2 })
+  t.regex(findWithout(/UPTODATE 2/, variant).unmixed!, /UPTODATE/)
+  t.regex(findWithout(/GIVE_UP/, variant, never).unmixed!, /GIVE_UP/)
 })

@@ -67,7 +67,12 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
     1,
     /upgrade: no safe way: [^.]*"a server that stopped can start"[^.]*\(BROADCAST-80 in ensemble with servers 2, [^.]*$/,
   ],
-  ['markedInforms', 1, /upgrade: .*in some mix, .*ensemble with servers 1, observers 1/, ...calm],
+  [
+    'markedInforms',
+    1,
+    /upgrade: one order: upgrade the observers last.*ensemble with servers 1, observers 1/,
+    ...calm,
+  ],
   [
     'markedInforms',
     3,
