@@ -51,10 +51,12 @@ test('a restart that fails no case is recorded with the running cases', async (t
   t.teardown(() => server.stop())
   const outages: Outage[] = []
   const options = { control: server, replyTimeout: 2000, onOutage: (each: Outage) => outages.push(each) }
-  const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, options)
+  // Generated programs run concurrently, so only a repetition can blame one.
+  const programs = cases.map((each) => ({ ...each, isGenerated: true }))
+  const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, programs, options)
   t.true(results.every(({ outcome }) => outcome === 'kept'))
   t.deepEqual(
-    outages.map((each) => [each.text, each.cases.includes(cases[1]!)]),
+    outages.map((each) => [each.text, each.cases.includes(programs[1]!)]),
     [['went down', true]],
   )
 })
@@ -139,7 +141,9 @@ async function reportOn(
 }
 
 inGate(test)('unusual requests come last, and none of several running cases is blamed', async (t) => {
-  const programs = ['a: exists deadly', 'a: getData deadly', 'a: create /x', 'a: create2 /x']
+  // Only cases whose clients race run concurrently.
+  const racing = ['a: exists deadly', 'a: getData deadly'].map((line) => `${line}\n  b: exists /`)
+  const programs = [...racing, 'a: create /x', 'a: create2 /x']
   const text = await reportOn(t, isDeadly, programs, '--at-once=2')
   t.deepEqual(text.match(/^MUST.*/gm), ['MUST WIRE-44: the server keeps serving'])
   t.regex(text, /in flight .*\n +TREE-41: case 0\n +TREE-41: case 1\n/)
