@@ -1,6 +1,7 @@
 /** Finds a test case's conformance class, such as Essential (applications rely on it) or Exact (Apache does it). A failure has its clause's class. */
 import { rules } from '../../base/io/read-rules.js'
 import { type Clause, type ConformanceClass, parseRule } from '../../base/rules/rule-clauses.js'
+import type { Asked } from '../../../spec/service/service-events.js'
 import { ErrorCode, extensions, operations } from '../../../spec/vocabulary/index.js'
 import { hasOddInput } from './case-order.js'
 import type { Case, Step } from './case.js'
@@ -62,10 +63,11 @@ export const exactTitles: Readonly<Record<string, RegExp>> = {
   'SESSION-26b': /: the timeout of the last handshake counts/,
   'SESSION-31d': /: a server that was paused ends no session/,
   'SESSION-42b':
-    /: (a refusal consists|a wrong password is refused in the same|a null password|the refusal of an old)/,
+    /: (a refusal consists|a wrong password is refused in the same|a null password|a password of|the refusal of an old)/,
   'SESSION-44b': /: after a wrong password, the session loses/,
   'SESSION-62b': /: a client is notified of its own deleted ephemerals/,
   'TREE-15a': /: the root and the service's own znodes exist already/,
+  'TREE-82': /: multi createTTL sees the/,
   'WATCHER-50b': /: an undefined type is refused/,
   'WATCHER-52b': /WATCHER-52: (checkWatches (fails|checks|doesn't)|a watch that has fired|a renewed session)/,
   'WATCHER-60b': /: missed changes are reported in the order/,
@@ -78,7 +80,10 @@ export const exactClauseOf = ({ name }: Case): string | undefined =>
   Object.keys(exactTitles).find((id) => exactTitles[id]!.test(name))
 
 export const hasEmptyAcl = ({ commands }: Step): boolean =>
-  commands.some((each) => each.type === 'request' && 'acl' in each.request && each.request.acl?.length === 0)
+  commands.some((each) => each.type === 'request' && isWithEmptyAcl(each.request))
+
+const isWithEmptyAcl = (request: Asked): boolean =>
+  'ops' in request ? request.ops.some(isWithEmptyAcl) : 'acl' in request && request.acl?.length === 0
 
 /** Whether a case tests what no application relies on: odd input, a feature of the class Exact, or malformed bytes. */
 export function isBeyondEssential(each: Case): boolean {

@@ -155,6 +155,13 @@ export const frameExchanges: Exchanges = (at) => [
     sent: [ask(-4, 100, no)],
     closes: true,
   },
+  { rule: 'WIRE-43', title: 'a truncated sasl closes the connection', sent: [ask(5, 102, no)], closes: true },
+  {
+    rule: 'WIRE-43',
+    title: 'a null token of sasl closes the connection',
+    sent: [ask(5, 102, buffer(null))],
+    closes: true,
+  },
   {
     rule: 'WIRE-57',
     title: 'a failed auth is answered AuthFailed, and the connection is closed',
@@ -230,6 +237,16 @@ export const frameExchanges: Exchanges = (at) => [
     isDestructive: true,
     sent: [ask(-8, 101, long(0n), int(-1), int(0), int(0))],
     replies: [{ xid: -8, err: -5, body: '' }],
+  },
+  {
+    rule: 'WATCHER-66',
+    title: 'setWatches2 with any null list can’t be read',
+    isDestructive: true,
+    type: 105,
+    sent: [0, 1, 2, 3, 4].map((xid, _, lists) =>
+      ask(xid, 105, long(0n), ...lists.map((list) => int(list === xid ? -1 : 0))),
+    ),
+    replies: [0, 1, 2, 3, 4].map((xid) => ({ xid, err: -5, body: '' })),
   },
   {
     rule: 'WIRE-62',

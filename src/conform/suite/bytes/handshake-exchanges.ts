@@ -1,7 +1,7 @@
 /** Wire-format tests of `zoospec conform` for handshakes and four-letter words: raw bytes to send, and the expected response. */
 import { deriveUnknownSession, deriveWrongPassword } from '../wrong-credentials.js'
 import { any, ask, buffer, frame, hello, hex, int, long, no } from './by-hand.js'
-import type { Exchanges } from './exchange.js'
+import type { Exchange, Exchanges } from './exchange.js'
 
 /** Version, timeout, id and password of a refusal: zeros. */
 const refusal = hex(int(0), int(0), long(0n), buffer(new Uint8Array(16)))
@@ -86,6 +86,21 @@ export const handshakeExchanges: Exchanges = () => [
     source: 'apache/zookeeper#353',
     helloAfter: ({ id }) => hello({ id, passwd: null }),
     welcome: `${refusal}(00)?`,
+    closes: true,
+  },
+  ...[15, 17].map((length): Exchange => ({
+    rule: 'SESSION-41',
+    title: `a password of ${length} bytes is wrong, although it begins like the right one`,
+    helloAfter: ({ id, passwd }) => hello({ id, passwd: Buffer.concat([passwd], length) }),
+    welcome: `${refusal}(00)?`,
+    closes: true,
+  })),
+  {
+    rule: 'WIRE-25, SESSION-42',
+    title: 'a request right after a refused handshake gets no reply',
+    helloAfter: (session) =>
+      Buffer.concat([hello(deriveUnknownSession(session)), ask(1, 3, buffer('/'), no)]),
+    welcome: `${hex(int(0), int(0), long(0n))}.*`,
     closes: true,
   },
   {

@@ -1,5 +1,5 @@
 /** Wire-format tests of `zoospec conform` for the encoding of records: raw bytes to send, and hexadecimal patterns of the replies. */
-import { any, ask, buffer, end, hex, int, long, no, part } from './by-hand.js'
+import { any, ask, buffer, end, hello, hex, int, long, no, part } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 
 /** A pattern for the `Stat` of an unchanged znode: zxids, times, versions, owner, lengths. */
@@ -38,6 +38,8 @@ const nullPathCases: readonly (readonly [title: string, type: number, err: numbe
   ['setWatches, in the list exist', 101, -5, long(0n), int(0), int(1), nothing, int(0)],
   ['setWatches, in the list child', 101, -5, long(0n), int(0), int(0), int(1), nothing],
   ['setWatches2, among persistent watches', 105, 0, long(0n), ...noPaths, int(1), nothing, int(0)],
+  ['setWatches2, among recursive watches', 105, 0, long(0n), ...noPaths, int(0), int(1), nothing],
+  ['setWatches2, in the list data', 105, -5, long(0n), int(1), nothing, ...noPaths, int(0)],
 ]
 const nullPaths = nullPathCases.map(([title, type, err, ...record]): Exchange => ({
   rule: 'WIRE-45',
@@ -76,6 +78,24 @@ const nullAcls: Exchanges = (at) =>
       ],
     },
   ])
+
+/** The other creations, with their flags and what follows them. */
+const nullAclsOfKinds: Exchanges = (at) =>
+  (
+    [
+      ['create2', 15, int(0)],
+      ['createContainer', 19, int(4)],
+      ['createTTL', 21, int(5), long(1000n)],
+    ] as const
+  ).map(([op, type, ...rest]) => ({
+    rule: 'ACL-45',
+    title: `${op} refuses an ACL with a null scheme or a null id`,
+    type,
+    sent: [entry(null, 'x'), entry('world', null)].map((acl, xid) =>
+      ask(xid, type, buffer(at('/null-acl')), buffer(''), acl, ...rest),
+    ),
+    replies: [-114, -5].map((err, xid) => ({ xid, err, body: '' })),
+  }))
 
 export const recordExchanges: Exchanges = (at) => [
   {
@@ -150,7 +170,36 @@ export const recordExchanges: Exchanges = (at) => [
     replies: [{ xid: 5, err: -5 }],
     otherwise: [{ sent: [ask(5, 17, nothing, int(3))], replies: [{ xid: 5, err: -121 }] }],
   },
+  {
+    rule: 'WIRE-45',
+    title: 'a null path in a multiRead is answered -5',
+    type: 22,
+    sent: [4, 8].map((type) => ask(type, 22, part(type, -1), nothing, no, end)),
+    replies: [4, 8].map((xid) => ({ xid, err: -5, body: '.*' })),
+  },
+  {
+    rule: 'WIRE-45',
+    title: 'a null path in a multi is answered -5',
+    isDestructive: true,
+    sent: [
+      ask(1, 14, part(1, -1), nothing, buffer(''), openAcl, int(0), end),
+      ask(2, 14, part(5, -1), nothing, buffer(''), int(-1), end),
+      ask(3, 14, part(13, -1), nothing, int(-1), end),
+    ],
+    replies: [1, 2, 3].map((xid) => ({ xid, err: -5, body: '.*' })),
+  },
   ...nullAcls(at),
+  ...nullAclsOfKinds(at),
+  {
+    rule: 'WIRE-24, SERVICE-13',
+    title: 'auth right after a handshake proves its identity',
+    hello: Buffer.concat([hello(), ask(-4, 100, int(0), buffer('digest'), buffer('ann:secret'))]),
+    sent: [make(1, at('/own'), 0, entry('auth', ''))],
+    replies: [
+      { xid: -4, err: 0 },
+      { xid: 1, err: 0 },
+    ],
+  },
   {
     rule: 'TREE-88',
     title: 'the service’s own operation is refused, whatever its record',
@@ -188,6 +237,13 @@ export const recordExchanges: Exchanges = (at) => [
     ),
     replies: [-11, -10, -1, 20, 11, 3, 7, 16].map((_, xid) => ({ xid, err: -5, body: '' })),
   },
+  ...[14, 22].map((type): Exchange => ({
+    rule: 'WIRE-60',
+    title: `a ${type === 14 ? 'multi' : 'multiRead'} with a read and a write can’t be read`,
+    type,
+    sent: [ask(5, type, part(4, -1), buffer(at('/')), no, part(13, -1), buffer(at('/')), int(-1), end)],
+    replies: [{ xid: 5, err: -5, body: '' }],
+  })),
   {
     rule: 'WIRE-50, TREE-76',
     title: 'getAllChildrenNumber is answered by an int',

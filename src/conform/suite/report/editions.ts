@@ -8,6 +8,19 @@ import { titlesOf } from '../earlier-titles.js'
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
 export const currentEdition = 8
 
+const inMulti = (ops: readonly string[]) => ops.map((op) => `multi ${op}`)
+const creations = ['create', 'create2', 'createContainer', 'createTTL']
+const allCreations = [...creations, ...inMulti(creations)]
+const otherWrites = ['delete', 'setData', 'setACL', ...inMulti(['delete', 'setData', 'check'])]
+const watchingReads = ['exists', 'getData', 'getChildren', 'getChildren2']
+const otherReads = ['getACL', 'getAllChildrenNumber', 'multiRead getData', 'multiRead getChildren']
+const restorers = ['setWatches', 'setWatches2']
+const checked = [...allCreations, ...otherWrites, ...watchingReads, ...otherReads, ...restorers]
+
+/** The titles of a case with kinds. */
+const withKinds = (title: string, kinds: readonly string[]) =>
+  kinds.map((kind) => title.replace('KIND', kind))
+
 /** The titles of the cases that each edition has added. */
 const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
   [
@@ -99,7 +112,60 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       "a digest that is nearly the right one is another user's",
     ],
   ],
-  [8, ['a ping is answered after the writes before it']],
+  [
+    8,
+    [
+      'a ping is answered after the writes before it',
+      ...withKinds('KIND refuses an ACL with one invalid entry', allCreations),
+      'setACL refuses each kind of invalid entry',
+      ...withKinds("a digest's id has two parts, also in KIND and in a multi", creations),
+      "a digest's id has two parts, also in setACL",
+      'an address has only decimal numbers, and no space',
+      ...withKinds('KIND sees the identity that is proved right before it', [...checked, 'whoAmI']),
+      "a write doesn't see the identity that is proved right after it",
+      ...withKinds('an ACL applies to requests that are sent right after its change, also to KIND', [
+        ...creations.map((op) => `${op} and in a multi`),
+        ...otherWrites,
+      ]),
+      ...withKinds('KIND sees the write right before it', [...checked, 'getEphemerals']),
+      'closeSession keeps a znode that has just replaced its ephemeral',
+      ...withKinds('a watch of KIND fires for the write right after it', [
+        ...watchingReads,
+        'addWatch',
+        ...restorers,
+      ]),
+      ...withKinds('a watch of KIND can be checked and removed without waiting', ['getData', 'addWatch']),
+      'checkWatches and removeWatches see the setWatches or the write right before them',
+      'an undefined type is refused, also above the last one',
+      'no version below -1 matches',
+      "a multi can't set data with all permissions but WRITE",
+      ...withKinds('KIND refuses each kind of invalid name, and an empty ACL', allCreations),
+      ...withKinds('KIND refuses each kind of invalid name', otherWrites),
+      "delete refuses NUL, and a multi's check a path without a slash",
+      "a multi refuses a path without a slash, and the deletion of the service's own znodes",
+      ...withKinds(
+        'KIND refuses negative flags, and in a multi all unknown flags and a path without a slash',
+        creations,
+      ),
+      ...withKinds("KIND can't set a time to live, alone or in a multi", creations),
+      'a time to live in a multi has the same bounds',
+      ...withKinds(
+        'servers that enforce quotas refuse a multi whose KIND or setData exceeds a hard limit',
+        creations,
+      ),
+      ...withKinds('a password of KIND bytes is wrong, although it begins like the right one', ['15', '17']),
+      'a request right after a refused handshake gets no reply',
+      'a truncated sasl closes the connection',
+      'a null token of sasl closes the connection',
+      "setWatches2 with any null list can't be read",
+      'a null path of setWatches2, among recursive watches is accepted',
+      'a null path of setWatches2, in the list data is answered -5',
+      ...withKinds('a null path in a KIND is answered -5', ['multi', 'multiRead']),
+      ...withKinds('KIND refuses an ACL with a null scheme or a null id', creations),
+      'auth right after a handshake proves its identity',
+      ...withKinds("a KIND with a read and a write can't be read", ['multi', 'multiRead']),
+    ],
+  ],
 ])
 
 /** The first edition that has a case. A user's own case could run in every edition. */
