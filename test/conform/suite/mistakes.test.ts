@@ -85,7 +85,7 @@ test('a missing permission check has the same text for every operation', (t) => 
   const granted = (op: string) =>
     wrongField('reply', op, [{ path: 'err', found: 'Ok', due: 'NoAuth' }], 'TREE-57')
   t.is(granted('setData').rule, 'ACL-50')
-  t.deepEqual(granted('delete'), granted('setData'))
+  t.deepEqual(granted('delete'), { ...granted('setData'), code: 'not-refused Ok delete' })
   const refused = wrongField('reply', 'delete', [{ path: 'err', found: 'AuthFailed', due: 'NoAuth' }], '')
   t.is(refused.cause, 'requests without permission get AuthFailed instead of NoAuth')
 })
@@ -170,7 +170,10 @@ test('a pending setWatches is not blamed for the missing notification of a concu
       ['SERVICE-43'],
       false,
     )
-    return missingOutput({ expected, mayRead: () => true } as unknown as ParallelSpec, from)?.rule
+    return missingOutput(
+      { expected, mayRead: () => true, findWatch: () => 'child' } as unknown as ParallelSpec,
+      from,
+    )?.rule
   }
   t.deepEqual(['TREE-50', 'SERVICE-43'].map(ruleIfCausedBy), ['WATCHER-33', 'WATCHER-63'])
 })
