@@ -30,6 +30,8 @@ export interface Faults {
   readonly silentAfter?: number
   /** Replies to these are delayed by these milliseconds, and others can overtake them. */
   readonly late?: Partial<Record<Operation, number>>
+  /** These reads are answered, but don't renew their session, as if a follower never reported them. They set no watch. */
+  readonly unreported?: readonly Operation[]
   /** It crashes on this request. */
   readonly endsAt?: (op: Operation, record: Buffer) => boolean
   /** Keys of zoo.cfg. */
@@ -138,15 +140,19 @@ class Faulty implements FaultyServer {
     /** Requests without a reply, by xid. */
     const asked: { readonly xid: number; readonly op: Operation }[] = []
     this.clients.add(client)
-    let isGreeted = false
+    let hello: Buffer | undefined
+    let aside: Socket | undefined
     client.on(
       'data',
       eachFrame(
         (frame) => {
-          const op = isGreeted && frame.length >= 8 ? requestNames.get(frame.readInt32BE(4)) : undefined
-          isGreeted = true
+          const op =
+            hello !== undefined && frame.length >= 8 ? requestNames.get(frame.readInt32BE(4)) : undefined
+          hello ??= frame
           if (op !== undefined && this.faults.endsAt?.(op, frame.subarray(8)) === true) return this.drop()
           if (op !== undefined && !this.has(op)) return this.refuse(client, frame.readInt32BE(0))
+          if (op !== undefined && this.faults.unreported?.includes(op) === true)
+            return void (aside ??= this.openAside(client, hello)).write(framed(frame))
           if (op !== undefined) asked.push({ xid: frame.readInt32BE(0), op })
           behind.write(framed(frame))
         },
@@ -177,8 +183,23 @@ class Faulty implements FaultyServer {
     client.on('close', () => {
       this.clients.delete(client)
       behind.destroy()
+      aside?.destroy()
     })
     for (const socket of [client, behind]) socket.on('error', () => socket.destroy())
+  }
+
+  /** Opens a second session, whose replies go to the client. */
+  private openAside(client: Socket, hello: Buffer): Socket {
+    const aside = createConnection({ port: this.behind.port, host: '127.0.0.1' })
+    // The session id of a handshake is at this offset, and 0 asks for a new one.
+    aside.write(framed(Buffer.from(hello).fill(0, 16, 24)))
+    let frames = 0
+    const forward = (frame: Buffer) => void (frames++ > 0 && client.write(framed(frame)))
+    aside.on(
+      'data',
+      eachFrame(forward, () => {}, Infinity),
+    )
+    return aside.on('error', () => aside.destroy())
   }
 
   private has(op: Operation): boolean {

@@ -39,6 +39,8 @@ export class CaseClient {
   /** When the client was created, and when it last sent something, by `performance.now()`. */
   private readonly connectedAt = performance.now()
   private lastRequest = 0
+  /** The same without the suite's own pings and probes. */
+  private lastOfCase = 0
   /** When the server may have restarted the session's timeout by itself. */
   private renewed = 0
   /** Its messages no longer count: its server crashed, or its session moved to another server (SESSION-54). */
@@ -76,7 +78,7 @@ export class CaseClient {
 
   /** The handshake; undefined if the connection ends without an answer. */
   greet(hello: ConnectRequest): Promise<ConnectResponse | undefined> {
-    this.lastRequest = performance.now()
+    this.lastRequest = this.lastOfCase = performance.now()
     const answer = this.client.greet(hello).catch(() => undefined)
     return this.answered(answer, 'SERVICE-10', 'the handshake', 'connect')
   }
@@ -103,7 +105,7 @@ export class CaseClient {
     // A later ping could reset the connection, and so lose the reply.
     this.isOver ||= request.op === 'closeSession'
     this.noteLateness()
-    this.lastRequest = performance.now()
+    this.lastRequest = this.lastOfCase = performance.now()
     if (request.op !== 'malformed')
       return { xid, request, reply: client.request(request, xid).catch(() => undefined) }
     client.sendRaw(malformedFrame(request, xid))
@@ -180,10 +182,15 @@ export class CaseClient {
     return performance.now() - Math.max(this.lastRequest, this.renewed)
   }
 
+  /** The longest such time. Whether the suite's own requests come much later than the case's is chance, so they don't count. */
+  get maxSilence(): number {
+    return performance.now() - Math.min(this.lastRequest, this.lastOfCase)
+  }
+
   /** SESSION-70, SESSION-72: a restart or a new leader touches every session, at some moment between `from` and now. */
   countAsActive(from: number): void {
     this.renewed = performance.now()
-    this.lastRequest = from
+    this.lastRequest = this.lastOfCase = from
   }
 
   /**

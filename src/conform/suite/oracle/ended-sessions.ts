@@ -91,11 +91,11 @@ export async function expiryInPause(
 }
 
 /** SESSION-72: a session expired less than its timeout after an election. */
-export function keptDeadline({ name, silence, client }: CaseClient): DeviationError {
+export function keptDeadline({ name, maxSilence, client }: CaseClient): DeviationError {
   return new DeviationError(
     'SESSION-72',
     'deadline-kept',
-    `the session of ${name} expired at most ${Math.round(silence)} ms after the election of a new leader`,
+    `the session of ${name} expired at most ${Math.round(maxSilence)} ms after the election of a new leader`,
     [`${client.response!.timeOut} ms or more`],
     'a new leader does not restart the timeouts of sessions',
   )

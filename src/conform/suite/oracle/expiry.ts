@@ -56,12 +56,12 @@ export async function awaitExpiry(
     if (asking !== undefined) void from.requestAside(asking)
     await sleep(100)
   }
-  if (from.silence >= timeOut) return
+  if (from.maxSilence >= timeOut) return
   if (isFromEarlierLeader) throw keptDeadline(from)
   throw new DeviationError(
     'SERVICE-56',
     'expired-early',
-    `the session of ${from.name} expired ${Math.round(from.silence)} ms after its last request`,
+    `the session of ${from.name} expired ${Math.round(from.maxSilence)} ms after its last request`,
     [`${timeOut} ms or more`],
     'sessions expire before their timeout',
   )
