@@ -22,7 +22,7 @@ const trials = [
   ['children-cut', '5,000', 'Essential TREE-74'],
   ['ephemerals-cut', 'session loses 2,500', 'Essential SESSION-33a'],
   ['restored-watches-cut', '2,500 watches', 'Essential WATCHER-32'],
-  ['empty-acl-accepted', 'must have an entry', 'Exact ACL-40a'],
+  ['empty-acl-accepted', ['must have an entry', 'multi create refuses each kind'], 'Exact ACL-40a'],
   ['one-event-told-twice', 'of a deletion once', 'Exact WATCHER-35b'],
 ] as const
 
@@ -34,7 +34,8 @@ for (const [declare, [id, only, problem]] of rotate(test.serial, trials, 3))
     )
     t.teardown(() => rmSync(file))
     const command = `"${process.execPath}" "${file}" {config}`
-    const { text } = await runConform('--launch', command, '--only', only, '--reply-timeout', '30', '--json')
+    const selection = [only].flat().flatMap((each) => ['--only', each])
+    const { text } = await runConform('--launch', command, ...selection, '--reply-timeout', '30', '--json')
     const { problems } = JSON.parse(text) as { problems: { class: string; clause: string }[] }
     t.deepEqual(
       problems.map((each) => `${each.class} ${each.clause}`),
