@@ -1,6 +1,8 @@
 /** A server that leaves ephemerals behind gets one problem, however its cases notice them. */
 // runner: large
 import test from 'ava'
+import { Details } from '../../../src/conform/suite/oracle/details.js'
+import { blameLeftEphemeral } from '../../../src/conform/suite/oracle/left-ephemerals.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { findingsOf, joinFindings, type Result } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
@@ -71,4 +73,20 @@ test('a missing notification is not blamed on an ephemeral that is gone', async 
     results.flatMap(({ deviation }) => deviation?.code?.split(' ')[0] ?? []),
     ['notification-missing'],
   )
+})
+
+test('a left ephemeral is found although the suite reads from a member that lags', async (t) => {
+  const node = { ephemeralOwner: 7n, czxid: 1n }
+  const spec = {
+    sessionEnds: [{ session: 7n, how: 'was closed', tree: new Map([['/x', node]]), earlierDetails: 0 }],
+    ownerOf: () => undefined,
+    details: new Details(false),
+  }
+  let isBehind = true
+  const member = {
+    statOf: async () => (isBehind ? undefined : node),
+    catchUp: async () => !(isBehind = false),
+  }
+  const found = await blameLeftEphemeral(spec as never, member as never)
+  t.is(found?.code, 'ephemeral-left')
 })

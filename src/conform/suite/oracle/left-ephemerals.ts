@@ -22,10 +22,9 @@ export async function blameLeftEphemeral(
     const deleted = [...tree].filter(
       ([path, node]) => node.ephemeralOwner === session && spec.ownerOf(path) !== session,
     )
+    // The server that the suite reads from may lack the session's end, or even the ephemeral's creation.
+    if (deleted.length > 0 && (await catchUp()) === false) return undefined
     for (const [path, node] of deleted) {
-      if (!(await exists(path, node))) continue
-      // The server that the suite reads from may lag.
-      if ((await catchUp()) === false) return undefined
       if (!(await exists(path, node))) continue
       const error = leftEphemeral(`the ephemeral ${path} still exists, though its session ${how}`)
       spec.details.blameStatsOfChildren(error, earlierDetails)
