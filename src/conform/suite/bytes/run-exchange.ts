@@ -177,7 +177,12 @@ async function compareExchange(
       const cause = `${name} is not answered${closed ? ', and the connection closed' : ''}`
       // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
       const code = closed ? 'closed-without-reply' : `unanswered ${op ?? 'unknown'}`
-      return wrong(code, `frame ${at + 1} is missing: ${cause}`, [pattern], { cause })
+      // The usual handshake only sets the case up. A server that loses one at times would otherwise violate any case's rule.
+      const isSetup = op === 'connect' && asked.hello === undefined && !closed
+      return wrong(code, `frame ${at + 1} is missing: ${cause}`, [pattern], {
+        cause,
+        ...(isSetup && { rule: 'SERVICE-10' }),
+      })
     }
     const isDue = (frame: ExpectedFrame) => new RegExp(`^${frame.pattern}$`).test(found.toString('hex'))
     if (isDue(each)) continue
