@@ -11,7 +11,7 @@ export const isSmall = process.env['SMALL_RUNS'] !== undefined
 export const seed = Number(process.env['SEED'] ?? 1)
 
 /** Add 1 with each change that lands. The gate's seed is fixed, so only this number moves its samples to the next items. */
-export const sampleNumber = 8
+export const sampleNumber = 9
 
 /** `WHOLE_LISTS=1` runs every item of each list, without the night's other work. */
 export const runsWholeLists = isNight || Boolean(process.env['WHOLE_LISTS'])
