@@ -250,7 +250,8 @@ export class CaseRound {
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
       survey: async (path, server) => {
-        const own = this.numberOf(server)
+        // A server that is down has no tree to compare, so a running one is read in its place.
+        const own = [this.numberOf(server), ...servers.all].find((each) => servers.clientOn(each))!
         // A member that lags must not look like one that has diverged.
         if (addresses.length > 1) await servers.isServing(own)
         return suiteRoot.readSubtree(path, servers.clientOn(own)!)
