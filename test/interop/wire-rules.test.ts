@@ -12,7 +12,7 @@ import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
 
-const ours = () => startTemporary({ config: { maxClientCnxns: 0 } })
+const ours = () => startTemporary({ config: { maxClientCnxns: 0, extendedTypes: true } })
 
 function rules(name: string, start: () => Promise<TemporaryServer>): void {
   const running = start()

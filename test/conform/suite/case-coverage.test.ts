@@ -170,7 +170,7 @@ const findRefusals = ({ outputs }: Answer): string[] =>
   })
 
 test('each error or closed connection that a clause demands is expected in a case of its rule', (t) => {
-  const chapters = /^(TREE|ACL|AUTHENTICATION|SESSION|WATCHER|SERVICE|WIRE)-|^RECONFIGURATION-1\d$/
+  const chapters = /^(TREE|ACL|AUTHENTICATION|SESSION|WATCHER|SERVICE|WIRE)-|^RECONFIGURATION-(1\d)$/
   const clauses = [...rules().keys()]
     .filter((id) => chapters.test(id))
     .flatMap((id) => clausesOf(id).map((clause) => ({ ...clause, rule: id })))
@@ -179,9 +179,9 @@ test('each error or closed connection that a clause demands is expected in a cas
     const named = errors.map(([name]) => name).filter((name) => new RegExp(`\\b${name}\\b`).test(text))
     const closes = /\bcloses? (the|its|a) connection|connection (is )?closed|MUST refuse/.test(text)
     // The rules of valid lists leave their error to TREE-34 and RECONFIGURATION-11.
-    const ofSection = /^ACL-4\d$/.test(rule)
+    const ofSection = /^ACL-(4\d)$/.test(rule)
       ? ['InvalidACL']
-      : /^RECONFIGURATION-1[2-4]$/.test(rule)
+      : /^RECONFIGURATION-(1[2-4])$/.test(rule)
         ? ['BadArguments']
         : []
     return [...named, ...ofSection, ...(closes ? ['closes'] : [])].map((each) => `${rule}: ${each}`)

@@ -7,24 +7,28 @@ export const unsentClauses: Exceptions = [
   {
     because:
       'the suite sends no reconfig if that is enabled, because a server that accepts it changes its members',
-    of: [/^RECONFIGURATION-11: (?!ReconfigDisabled)/, /^RECONFIGURATION-1[2-5]:/, /^WIRE-56: Unimplemented/],
+    of: [
+      /^RECONFIGURATION-11: (?!ReconfigDisabled)/,
+      /^RECONFIGURATION-(1[2-5]):/,
+      /^WIRE-56: Unimplemented/,
+    ],
   },
   {
     because:
       'the server must be configured for SASL or TLS, or demand an identity, and the suite logs in by neither',
-    of: [/^AUTHENTICATION-4[02]:/, /^ACL-4[67]:/, /^WIRE-58:/],
+    of: [/^AUTHENTICATION-(4[02]):/, /^ACL-(4[67]):/, /^WIRE-58:/],
   },
   {
     because: 'the server must be read-only, and the suite tests only servers that write',
-    of: [/^SERVICE-8[02]:/, /^SESSION-4[89]:/],
+    of: [/^SERVICE-(8[02]):/, /^SESSION-(4[89]):/],
   },
   {
     because: 'the ensemble must have local sessions, which only the combinations configure',
-    of: [/^SESSION-9[27]:/],
+    of: [/^SESSION-(9[27]):/],
   },
   {
     because: 'it depends on a limit of the server’s configuration, or on overload',
-    of: [/^WIRE-19:/, /^WIRE-8[023]:/],
+    of: [/^WIRE-19:/, /^WIRE-(8[023]):/],
   },
   {
     because: 'the server lacks TTL nodes then, which a probe finds',
@@ -37,7 +41,7 @@ export const unsentClauses: Exceptions = [
   },
   {
     because: 'no client sees this error: it is one of a reaping, or one between servers',
-    of: [/^TREE-5[234]:/, /^SESSION-52: SessionMoved/],
+    of: [/^TREE-(5[234]):/, /^SESSION-52: SessionMoved/],
   },
   {
     because: 'it repeats or describes what the cases of another rule send',
@@ -57,6 +61,9 @@ export const unsentRefusals: Exceptions = [
   },
   {
     because: 'in a multi, TREE-83 refuses these flags first, and TREE-82 ignores such a TTL',
-    of: [/^TREE-3[02]: multi (create|create2|createContainer),/, /^TREE-32: multi createTTL, a TTL without/],
+    of: [
+      /^TREE-(3[02]): multi (create|create2|createContainer),/,
+      /^TREE-32: multi createTTL, a TTL without/,
+    ],
   },
 ]

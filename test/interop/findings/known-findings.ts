@@ -64,7 +64,7 @@ export const findings: readonly Finding[] = [
   inTest('RECONFIGURATION-44', "a leader whose reconfig failed can't follow", 'failed-reconfig.long'),
   inTest('RECONFIGURATION-85', "the only voter can't change its port", 'apache-reconfig.night'),
   inTest('BROADCAST-105', "a server with another list can't return", 'apache-reconfig.night'),
-  racing({ rule: 'ACL-61', title: 'a write is checked against the old ACL', probe: conforming('ACL-61', '--only', 'right after its change') }),
+  racing({ rule: 'ACL-61', title: 'a write is checked against the old ACL', probe: conforming('ACL-61', '--only', 'its change, without waiting') }),
   racing({ rule: 'SERVICE-22', title: 'a deletion counts the ephemerals of a closed session', probe: conforming('SERVICE-22', '--only', 'a pending closeSession has deleted') }),
   racing({ rule: 'SESSION-31', title: 'a pause ends live sessions', probe: conforming('SESSION-31', '--only', 'was paused ends no session') }),
   racing({ rule: 'SESSION-26', title: 'a follower keeps the old timeout', probe: conforming('SERVICE-56', '--servers', '3', '--only', 'the timeout of the last handshake counts') }),
