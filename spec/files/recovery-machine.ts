@@ -8,6 +8,7 @@ import { parentOf } from '../tree/paths.js'
 import type { Tree } from '../tree/tree-types.js'
 import { changed } from '../tree/znode-map.js'
 import { unknownAcl } from '../vocabulary/index.js'
+import { type AclTable, findAclNumber, trimTable } from './acl-numbers.js'
 import {
   childPaths,
   countCreation,
@@ -28,19 +29,25 @@ import {
 export interface RecoveryContext extends Replayed {
   /** The ACLs in the snapshot's list, as texts. */
   readonly acls: readonly string[]
+  /** The snapshot's list with its numbers, if the running server numbers its ACLs. */
+  readonly aclTable?: AclTable
+  /** The ACL number in each znode's record, by path. The replay ignores it, because `tree` has the ACL or `unknownAcl`. */
+  readonly aclNumbers?: Readonly<Record<string, number>>
+  /** The references to each number. Only a variant whose replay uses the numbers has them. */
+  readonly aclCounts?: Readonly<Record<number, number>>
   /** The paths that the snapshot has yet to visit. */
   readonly unvisited: readonly string[]
   /** The transactions after the snapshot's zxid that are not replayed yet. */
   readonly log: readonly Transaction[]
 }
 
-/** `live` is the running server's memory. A transaction is the event of its own replay. */
+/** `live` is the running server's memory, and `aclTable` numbers its ACLs. A transaction is the event of its own replay. */
 export type RecoveryEvent =
   | { readonly type: 'SNAPSHOT' | 'SEAL' | 'CRASH' | 'END_OF_LOG' }
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
   | { readonly type: 'SAVE_SESSIONS'; readonly live: Database }
-  | { readonly type: 'SAVE_ACLS'; readonly live: Database }
-  | { readonly type: 'VISIT'; readonly live: Database; readonly path: string }
+  | { readonly type: 'SAVE_ACLS'; readonly live: Database; readonly aclTable?: AclTable }
+  | { readonly type: 'VISIT'; readonly live: Database; readonly path: string; readonly aclTable?: AclTable }
   | Transaction
 
 const { when, does } = named<RecoveryContext, RecoveryEvent>()
@@ -67,14 +74,24 @@ export const recoveryMachine = setup({
   actions: {
     append: does<'COMMIT'>(({ log }, { transaction }) => ({ log: [...log, transaction] })),
     saveSessions: does<'SAVE_SESSIONS'>((_, { live }) => ({ sessions: live.sessions })),
-    saveAcls: does<'SAVE_ACLS'>((_, { live }) => ({ acls: listAcls(live.tree) })),
-    saveZnode: does<'VISIT'>(({ tree, acls, unvisited }, { live, path }) => {
-      const node = live.tree.get(path)!
-      return {
-        tree: changed(tree, [path, acls.includes(formatAcl(node.acl)) ? node : { ...node, acl: unknownAcl }]), // ACL-25
-        unvisited: [...unvisited, ...childPaths(live.tree, path)].sort(),
-      }
-    }),
+    saveAcls: does<'SAVE_ACLS'>((_, { live, aclTable }) => ({
+      acls: listAcls(live.tree),
+      ...(aclTable && { aclTable: trimTable(aclTable) }),
+    })),
+    saveZnode: does<'VISIT'>(
+      ({ tree, acls, aclTable: list = [], aclNumbers, unvisited }, { live, path, aclTable = [] }) => {
+        const node = live.tree.get(path)!
+        const number = findAclNumber(aclTable, node.acl)
+        // An ACL that was dropped and added again is listed under its old number.
+        const isRenumbered = (findAclNumber(list, node.acl) ?? number) !== number
+        const isListed = acls.includes(formatAcl(node.acl)) && !isRenumbered
+        return {
+          tree: changed(tree, [path, isListed ? node : { ...node, acl: unknownAcl }]), // ACL-25
+          ...(number !== undefined && { aclNumbers: { ...aclNumbers, [path]: number } }),
+          unvisited: [...unvisited, ...childPaths(live.tree, path)].sort(),
+        }
+      },
+    ),
     markVisited: does<'VISIT'>(({ unvisited }, { path }) => ({
       unvisited: unvisited.filter((each) => each !== path),
     })),

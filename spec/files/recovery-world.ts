@@ -8,6 +8,7 @@ import { parentOf } from '../tree/paths.js'
 import { closeSession, emptyTree, evaluate } from '../tree/tree-model.js'
 import type { At } from '../tree/tree-types.js'
 import { CreateMode, openAcl, type Request } from '../vocabulary/index.js'
+import { type AclTable, numberAcls } from './acl-numbers.js'
 import type { RecoveryContext, RecoveryEvent } from './recovery-machine.js'
 import { childPaths, type Database, ephemeralPaths, formatAcl, type Transaction } from './replay-model.js'
 
@@ -28,6 +29,8 @@ export interface RecoveringServer {
 
 export interface RecoveryWorld extends RecoveringServer {
   readonly committed: Database
+  /** The running server's ACL numbers. */
+  readonly aclTable?: AclTable
   readonly lastZxid: number
   /** The writes since the snapshot began; null before. */
   readonly writes: number | null
@@ -81,6 +84,7 @@ export function recoveryWorld(machine: Machine, bounds: RecoveryBounds) {
         tree: new Map([['/', emptyTree().get('/')!]]),
         sessions: Array.from({ length: bounds.sessions }, (_, at) => BigInt(at + 1)),
       },
+      aclTable: [openAcl],
       lastZxid: bounds.sessions,
       writes: null,
     }),
@@ -110,15 +114,16 @@ export function occur(
   step: RecoveryStep,
 ): Partial<RecoveryWorld> & { event: RecoveryEvent } {
   const live = world.committed
+  const { aclTable = numberAcls(live.tree) } = world
   switch (step.kind) {
     case 'snapshot':
       return { event: { type: 'SNAPSHOT' }, writes: world.writes ?? 0 }
     case 'saveSessions':
       return { event: { type: 'SAVE_SESSIONS', live } }
     case 'saveAcls':
-      return { event: { type: 'SAVE_ACLS', live } }
+      return { event: { type: 'SAVE_ACLS', live, aclTable } }
     case 'visit':
-      return { event: { type: 'VISIT', live, path: step.path } }
+      return { event: { type: 'VISIT', live, path: step.path, aclTable } }
     case 'seal':
       return { event: { type: 'SEAL' } }
     case 'crash':
@@ -129,7 +134,13 @@ export function occur(
       const lastZxid = world.lastZxid + (step.inMulti ? 0 : 1)
       const [committed, transaction] = commit(live, step, { zxid: BigInt(lastZxid), now: 1000 * lastZxid })
       const writes = world.writes === null ? null : world.writes + 1
-      return { event: { type: 'COMMIT', transaction }, committed, lastZxid, writes }
+      return {
+        event: { type: 'COMMIT', transaction },
+        committed,
+        aclTable: numberAcls(committed.tree, aclTable),
+        lastZxid,
+        writes,
+      }
     }
   }
 }

@@ -1,6 +1,10 @@
 /** The model of `zoospec check --model recovery`: one snapshot of a changing tree, a crash, and the replay of the log. */
 import { describeZnode, recoveryGoal, recoveryInvariants } from '../../../spec/files/recovery-invariants.js'
-import { type RecoveryEvent, recoveryMachine } from '../../../spec/files/recovery-machine.js'
+import {
+  type RecoveryContext,
+  type RecoveryEvent,
+  recoveryMachine,
+} from '../../../spec/files/recovery-machine.js'
 import {
   occur,
   type RecoveryStep,
@@ -74,6 +78,25 @@ export function unpackWorld(state: State): RecoveryWorld {
   return world as unknown as RecoveryWorld
 }
 
+/** The numbers are shown only if the replay uses them. */
+function showAclNumbers({ aclTable = [], aclNumbers = {}, aclCounts }: RecoveryContext): ShownState {
+  if (aclCounts === undefined) return {}
+  const entries = aclTable.flatMap((acl, number) =>
+    acl === null
+      ? []
+      : [
+          [
+            `ACL number ${number}`,
+            { acl: formatAcl(acl), references: String(aclCounts[number] ?? 0) },
+          ] as const,
+        ],
+  )
+  const numbers = Object.keys(aclNumbers)
+    .sort()
+    .map((path) => [path, String(aclNumbers[path])] as const)
+  return { 'ACL numbers': Object.fromEntries(numbers), ...Object.fromEntries(entries) }
+}
+
 export function recovery(
   given: Partial<BoundValues<typeof recoveryBounds>> = {},
   variant?: Variant,
@@ -121,6 +144,7 @@ export function recovery(
           acls: context.acls,
           unvisited: context.unvisited,
         },
+        ...showAclNumbers(context),
         ...showDatabase('committed', committed),
         ...showDatabase('snapshot', context),
       }

@@ -71,7 +71,7 @@ export const subsystems: readonly Subsystem[] = [
     about: 'a snapshot of a changing tree, a crash, and the replay of the log',
     machines: ['recovery'],
     bounds: recoveryBounds,
-    assumes: 'each write is logged and applied in one step, and ACLs have no numbers',
+    assumes: 'each write is logged and applied in one step',
   },
   {
     ...withChecks('watcher', watcher, watchesSeen),

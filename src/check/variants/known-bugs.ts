@@ -48,6 +48,7 @@ export { variant as zookeeper4394 } from '../../../spec/variants/zookeeper-4394.
 export { variant as zookeeper4643 } from '../../../spec/variants/zookeeper-4643.js'
 export { variant as zookeeper4646 } from '../../../spec/variants/zookeeper-4646.js'
 export { variant as zookeeper4685 } from '../../../spec/variants/zookeeper-4685.js'
+export { variant as zookeeper4689 } from '../../../spec/variants/zookeeper-4689.js'
 export { variant as zookeeper4712 } from '../../../spec/variants/zookeeper-4712.js'
 export { variant as zookeeper4785 } from '../../../spec/variants/zookeeper-4785.js'
 export { variant as zookeeper4846 } from '../../../spec/variants/zookeeper-4846.js'

@@ -2,7 +2,9 @@
 // runner: computes, large
 import test from 'ava'
 import type { RecoveryContext, RecoveryEvent } from '../../../spec/files/recovery-machine.js'
+import type { RecoveryStep } from '../../../spec/files/recovery-world.js'
 import {
+  lacksAcl,
   replayCreate,
   replayDelete,
   replaySetAcl,
@@ -11,8 +13,10 @@ import {
 } from '../../../spec/files/replay-model.js'
 import { named } from '../../../spec/notation/named.js'
 import { parentOf } from '../../../spec/tree/paths.js'
-import { provide } from '../../../spec/variants/index.js'
+import { bring, chain, patch, provide } from '../../../spec/variants/index.js'
+import { variant as zookeeper4689 } from '../../../spec/variants/zookeeper-4689.js'
 import { check } from '../../../src/check/io/explore-space.js'
+import { recovery, unpackWorld } from '../../../src/check/systems/recovery-system.js'
 import { boundsOf, spaceOf } from '../verdicts/compared-models.js'
 import { variantOf } from './explore-system.js'
 
@@ -88,6 +92,44 @@ test.serial("FILES-46: skipping a setData by the znode's mzxid is safe only with
   t.is(await explore(actions), 'holds')
   t.regex(await explore(actions, { multis: true }), /^version of \/a/)
 })
+
+test('FILES-43: a znode lacks an ACL that the snapshot lists under an earlier number', (t) => {
+  const model = recovery()
+  const steps: RecoveryStep[] = [
+    { kind: 'snapshot' },
+    { kind: 'create', path: '/a', isReadOnly: true },
+    { kind: 'saveSessions' },
+    { kind: 'saveAcls' },
+    { kind: 'setACL', path: '/a' },
+    { kind: 'setACL', path: '/a' },
+    { kind: 'visit', path: '/' },
+    { kind: 'visit', path: '/a' },
+  ]
+  const { context } = unpackWorld(steps.reduce((state, step) => model.next(state, step), model.initial()[0]!))
+  t.is(context.aclTable?.length, 2)
+  t.deepEqual(context.aclNumbers, { '/': 0, '/a': 2 })
+  t.true(lacksAcl(context.tree.get('/a')))
+})
+
+test.serial(
+  "ACL-25: zookeeper-4689 holds if the replay reserves the numbers of the snapshot's znodes",
+  async (t) => {
+    const reserve = does(({ aclTable = [], aclNumbers = {} }) => {
+      const length = Math.max(aclTable.length, Math.max(...Object.values(aclNumbers)) + 1)
+      return { aclTable: Array.from({ length }, (_, number) => aclTable[number] ?? null) }
+    })
+    const fixed = chain(
+      zookeeper4689.machines!.recovery!,
+      bring({ actions: { reserve } }),
+      patch({ states: { saved: { on: { CRASH: { actions: ['loadAcls', 'reserve'] } } } } }),
+    )
+    const request = { model: 'recovery', bounds: boundsOf('recovery', {}) }
+    const { verdict } = await check(spaceOf('recovery', request.bounds, variantOf('recovery', fixed)), {
+      request,
+    })
+    t.is(verdict, 'holds')
+  },
+)
 
 test.serial('a replay that changes the tree in place fails', async (t) => {
   const inPlace = does<'DELETE'>((state, event) => {
