@@ -25,24 +25,41 @@ export function describeZnode(
   }
 }
 
-function findDifference({ context, committed }: RecoveryWorld): string | null {
-  for (const path of [...new Set([...committed.tree.keys(), ...context.tree.keys()])].sort()) {
-    if (!context.tree.has(path)) return `${path} is lost`
-    if (!committed.tree.has(path)) return `${path} exists, but not in the committed tree`
-    const found = describeZnode(context, path)
-    for (const [name, expected] of Object.entries(describeZnode(committed, path)))
-      if (found[name] !== expected)
-        return `${name} of ${path}: ${found[name]} after the replay, but ${expected} was committed`
+/** A znode, one of its fields, or the sessions, with the values in two databases. A missing one is undefined. */
+export interface Difference {
+  readonly subject: string
+  readonly one: string | undefined
+  readonly other: string | undefined
+}
+
+/** The first difference, in the order of paths. Fields that only `one` has don't count: a variant's replay may keep notes there. */
+export function findDifference(one: Database, other: Database): Difference | null {
+  const both = [one, other]
+  for (const path of [...new Set([...one.tree.keys(), ...other.tree.keys()])].sort()) {
+    const [inOne, inOther] = both.map((each) => (each.tree.has(path) ? describeZnode(each, path) : undefined))
+    if (!inOne || !inOther) return { subject: path, one: inOne && 'present', other: inOther && 'present' }
+    for (const name of Object.keys(inOther))
+      if (inOne[name] !== inOther[name])
+        return { subject: `${name} of ${path}`, one: inOne[name], other: inOther[name] }
   }
-  const [found, expected] = [context, committed].map(({ sessions }) => sessions.map(String).sort().join())
-  return found === expected ? null : `sessions: [${found}] after the replay, but [${expected}] was committed`
+  const [ofOne, ofOther] = both.map(({ sessions }) => `[${sessions.map(String).sort().join()}]`)
+  return ofOne === ofOther ? null : { subject: 'sessions', one: ofOne, other: ofOther }
+}
+
+function compareWithCommitted({ context, committed }: RecoveryWorld): string | null {
+  const difference = findDifference(context, committed)
+  if (difference === null) return null
+  const { subject, one, other } = difference
+  if (other === 'present') return `${subject} is lost`
+  if (one === 'present') return `${subject} exists, but not in the committed tree`
+  return `${subject}: ${one} after the replay, but ${other} was committed`
 }
 
 export const recoveryInvariants: readonly Invariant<[world: RecoveryWorld]>[] = [
   {
     rule: 'FILES-46',
     name: 'snapshot and log yield the committed tree and sessions',
-    broken: (world) => (isRecovered(world) ? findDifference(world) : null),
+    broken: (world) => (isRecovered(world) ? compareWithCommitted(world) : null),
   },
 ]
 

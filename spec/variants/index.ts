@@ -8,6 +8,8 @@ export type { NewEvaluation, NewRequest, NewRequests, RequestContext, Samples } 
 export type * from './step-invariants.js'
 export { orderVotes } from './order-votes.js'
 export type { VoteOrder } from '../election/vote.js'
+export { logAs } from './log-as.js'
+export type { Reactions, TransactionTypes } from '../files/replicas/release.js'
 export { chooseSync } from './choose-sync.js'
 export type { SyncChooser } from '../broadcast/leader-actions.js'
 export type * from './own-goals.js'

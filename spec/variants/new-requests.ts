@@ -14,6 +14,8 @@ import {
 export interface NewRequest<Args extends object = object> {
   /** A write takes a zxid, and can be a part of a multi. */
   readonly kind: 'read' | 'write'
+  /** Whether a write is logged with a type of its own (the default), or as the spec's transactions for its changes. */
+  readonly transaction?: 'new' | 'existing'
   /** The arguments that clients send. */
   readonly samples: readonly Args[]
   /** A read with `path` and `watch: true` sets the same watch as this operation. */

@@ -3,6 +3,7 @@
  * checker explores.
  */
 import type { AnyStateMachine } from 'xstate'
+import type { Reactions, TransactionTypes } from '../files/replicas/release.js'
 import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
 import { acceptEarlierActions, acceptEarlierStates } from './earlier-names.js'
@@ -31,6 +32,10 @@ export interface Variant {
   readonly from?: Variant
   /** For a variant in `from`: the new fields of transactions and votes that it stores and passes on. It drops all others. */
   readonly keeps?: readonly string[]
+  /** For a rolling upgrade: the types of transactions that it adds. A new write of `requests` has its own type without this. */
+  readonly transactions?: TransactionTypes
+  /** For a rolling upgrade: its reactions to requests and transactions of the other version (default: Apache's). */
+  readonly unknown?: Partial<Reactions>
   /** Other quorums than majorities, for leaders, elections and invariants. */
   readonly quorums?: QuorumRules
   /** Its own invariants. */

@@ -41,6 +41,8 @@ export interface CoverageSummary {
   readonly sent?: readonly string[]
   /** For each new request of a variant, whether it succeeded in some step. */
   readonly succeeded?: Readonly<Record<string, boolean>>
+  /** For each difference between an old and a new version, whether some step has shown it. */
+  readonly mixed?: Readonly<Record<string, boolean>>
 }
 
 type MutableCount = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
@@ -55,6 +57,8 @@ export const differenceMark = -1
 export class Coverage {
   readonly excused = new ExcusedKinds()
   readonly added = new AddedVariables()
+  /** See {@link CoverageSummary.mixed}. */
+  readonly mixed = new Map<string, boolean>()
   /** The rules that the transitions of the unchanged machines name. */
   readonly specRules = new Set<string>()
   /** Set by a model that chooses its requests while it runs. */
@@ -157,6 +161,7 @@ export class Coverage {
       this.succeeded,
       this.describeSent(),
       this.added.list(),
+      this.mixed,
     )
   }
 
@@ -185,23 +190,28 @@ export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary
   const known = parts.flatMap(({ exercised }) => exercised ?? [])
   const kinds = new ExcusedKinds()
   for (const each of parts.flatMap(({ excused = [] }) => excused)) kinds.add(each)
-  const succeeded = new Map<string, boolean>()
-  for (const [op, isSuccess] of parts.flatMap((part) => Object.entries(part.succeeded ?? {})))
-    succeeded.set(op, isSuccess || succeeded.get(op) === true)
   const variables = new AddedVariables()
   for (const each of parts.flatMap(({ added = [] }) => added)) variables.add(each)
   const all = buildCovered(
     [...sums.values()],
     known.length === 0 ? undefined : known.includes(true),
     kinds.list(),
-    succeeded,
+    trueInAny(parts.map(({ succeeded = {} }) => succeeded)),
     [...new Set(parts.flatMap(({ sent = [] }) => sent))],
     variables.list(),
+    trueInAny(parts.map(({ mixed = {} }) => mixed)),
   )
   return withWaived(
     all,
     parts.flatMap(({ waived = [] }) => waived),
   )
+}
+
+function trueInAny(parts: readonly Readonly<Record<string, boolean>>[]): ReadonlyMap<string, boolean> {
+  const all = new Map<string, boolean>()
+  for (const [name, isTrue] of parts.flatMap((part) => Object.entries(part)))
+    all.set(name, isTrue || all.get(name) === true)
+  return all
 }
 
 /** A summary with the waivers that its run has used. */
@@ -218,6 +228,7 @@ const buildCovered = (
   succeeded: ReadonlyMap<string, boolean>,
   sent: readonly string[],
   added: readonly AddedVariable[],
+  mixed: ReadonlyMap<string, boolean>,
 ): CoverageSummary => ({
   transitions,
   ...(exercised !== undefined && { exercised }),
@@ -225,4 +236,5 @@ const buildCovered = (
   ...(succeeded.size > 0 && { succeeded: Object.fromEntries(succeeded) }),
   ...(sent.length > 0 && { sent }),
   ...(added.length > 0 && { added }),
+  ...(mixed.size > 0 && { mixed: Object.fromEntries(mixed) }),
 })

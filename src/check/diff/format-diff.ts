@@ -71,12 +71,20 @@ export function formatDifferences(
 const block = (mark: string, text: string): string[] =>
   linesOf(text).map((line, at) => `      ${at === 0 ? mark : ' '} ${line}`)
 
-/** The requests that a variant adds. */
-const requestLines = (variant: Variant | undefined, sign: '-' | '+'): string[] =>
-  Object.entries(variant?.requests ?? {}).flatMap(([op, { kind, evaluate }]) => [
-    `  ${sign} ${op}, a ${kind}`,
+/** The requests and transactions that a variant adds, and its reactions to unknown ones. */
+const requestLines = (variant: Variant | undefined, sign: '-' | '+'): string[] => [
+  ...Object.entries(variant?.requests ?? {}).flatMap(([op, { kind, evaluate, transaction }]) => [
+    `  ${sign} ${op}, a ${kind}${transaction === 'existing' ? ' with existing transactions' : ''}`,
     ...(evaluate ? block(' ', sourceOf(evaluate)) : []),
-  ])
+  ]),
+  ...Object.entries(variant?.transactions ?? {}).flatMap(([type, selects]) => [
+    `  ${sign} ${type}, a type of transaction${selects ? '' : ' that no leader logs'}`,
+    ...(selects ? block(' ', sourceOf(selects)) : []),
+  ]),
+  ...Object.entries(variant?.unknown ?? {}).map(
+    ([what, reaction]) => `  ${sign} unknown.${what}: ${reaction}`,
+  ),
+]
 
 /** The quorums of both versions. */
 function quorumLines(before: Variant | undefined, after: Variant | undefined, { paint }: Look): string[] {

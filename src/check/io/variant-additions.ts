@@ -1,4 +1,4 @@
-/** Validates two fields of a variant (a user's change of the spec) for `variant-file.ts`: new client `requests`, and input `samples`. */
+/** Validates the fields `requests`, `samples`, `transactions` and `unknown` of a variant (a user's change of the spec), for `variant-file.ts`. */
 import { isPath } from '../../../spec/tree/paths.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { isFields } from '../values/canonical.js'
@@ -29,6 +29,13 @@ const requestFields: Readonly<Record<string, Shape>> = {
     'a function of the tree, the request and a context',
     optional((value) => typeof value === 'function'),
   ],
+  transaction: ["'new' or 'existing'", optional(oneOf('new', 'existing'))],
+}
+
+const reactionFields: Readonly<Record<string, Shape>> = {
+  request: ["'refuse', 'forward' or 'ignore'", optional(oneOf('refuse', 'forward', 'ignore'))],
+  forwarded: ["'ignore' or 'refuse'", optional(oneOf('ignore', 'refuse'))],
+  transaction: ["'fail' or 'skip'", optional(oneOf('fail', 'skip'))],
 }
 
 const sampleFields = (ops: readonly string[]): Readonly<Record<string, Shape>> => ({
@@ -46,7 +53,13 @@ const sampleFields = (ops: readonly string[]): Readonly<Record<string, Shape>> =
 })
 
 export function checkAdditions(
-  { requests = {}, samples = {}, machines }: Readonly<Record<string, unknown>>,
+  {
+    requests = {},
+    samples = {},
+    transactions = {},
+    unknown = {},
+    machines,
+  }: Readonly<Record<string, unknown>>,
   wrong: FieldErrorThrower,
 ): void {
   if (!isFields(requests)) return wrong('requests', 'an object of new requests by their op', requests)
@@ -54,9 +67,16 @@ export function checkAdditions(
     // `reap` and `malformed` have no opcode, but the spec uses them internally.
     if (op in OpCode || op === 'reap' || op === 'malformed')
       wrong('each key of requests', "an op that the spec doesn't have", op)
-    const { kind, evaluate, watchesLike } = checkFields(request, `requests.${op}`, requestFields, wrong)
+    const { kind, evaluate, watchesLike, transaction } = checkFields(
+      request,
+      `requests.${op}`,
+      requestFields,
+      wrong,
+    )
     if (kind === 'write' && watchesLike !== undefined)
       wrong(`requests.${op}.watchesLike`, 'absent for a write', watchesLike)
+    if (kind === 'read' && transaction !== undefined)
+      wrong(`requests.${op}.transaction`, 'absent for a read', transaction)
     if (evaluate === undefined && !('service' in Object(machines)))
       wrong(
         `requests.${op}.evaluate`,
@@ -65,6 +85,14 @@ export function checkAdditions(
       )
   }
   checkFields(samples, 'samples', sampleFields([...Object.keys(OpCode), ...Object.keys(requests)]), wrong)
+  checkFields(unknown, 'unknown', reactionFields, wrong)
+  if (!isFields(transactions))
+    return wrong('transactions', 'an object of new types by their names', transactions)
+  for (const [type, selects] of Object.entries(transactions)) {
+    if (type in OpCode) wrong('each key of transactions', "a type that the spec doesn't have", type)
+    if (selects !== false && typeof selects !== 'function')
+      wrong(`transactions.${type}`, "false, or a function such as ({ op }) => op === 'setData'", selects)
+  }
 }
 
 function checkFields(

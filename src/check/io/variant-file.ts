@@ -86,6 +86,8 @@ function readVariant(value: unknown, path: string): Variant {
     'goals',
     'proof',
     'replaces',
+    'transactions',
+    'unknown',
   ]
   for (const key of Object.keys(value))
     if (!known.includes(key))

@@ -181,7 +181,7 @@ function describeEvent(event: RecoveryEvent, { lastZxid }: RecoveryWorld): strin
   }
 }
 
-function formatTransaction(transaction: Transaction): string {
+export function formatTransaction(transaction: Transaction): string {
   const words = [transaction.type, 'path' in transaction ? transaction.path : transaction.session]
   if ('ephemeralOwner' in transaction && transaction.ephemeralOwner !== 0n)
     words.push(`for session ${transaction.ephemeralOwner}`)

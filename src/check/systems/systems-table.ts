@@ -43,6 +43,8 @@ import {
 import { changesMembers, electing, noChange } from './reconfiguration/electing-system.js'
 import { changingRefinementNetwork } from './changing-refinement-system.js'
 import { type BuildNetwork, mixedNetwork } from '../upgrade/mixed-network.js'
+import { replicasOption } from '../upgrade/replicated-parts.js'
+import { replicas } from './replicas/replicas-system.js'
 import { refinement } from './refinement-system.js'
 import { subsystems, type Subsystem } from './subsystems.js'
 
@@ -353,6 +355,9 @@ const alone = ({ make, ...option }: Subsystem): System => ({
   make: (bounds, variant) => spaceOfModel(make(bounds as BoundValues, variant)),
 })
 
+/** Only `--upgrade` runs it: with one version, it would repeat `service` and `recovery`. */
+const replicasSystem = alone({ ...replicasOption, make: replicas })
+
 /** A model contains a machine if it counts the transitions of a variant of that machine. */
 function withContents(system: System): System {
   const known = new Map<string, boolean>()
@@ -384,5 +389,6 @@ const baseOf = (file: string): string => file.replace(/^.*[/\\]/, '')
 
 /** Looks up a model. A model's file matches by its base name, because counterexamples store relative paths. */
 export const systemNamed = (name: string): System | undefined =>
-  [...systems, refinementSystem, changingRefinementSystem].find((each) => each.name === name) ??
-  systems.find((each) => /\.([cm]?[jt]s|txt)$/i.test(name) && baseOf(each.name) === baseOf(name))
+  [...systems, refinementSystem, changingRefinementSystem, replicasSystem].find(
+    (each) => each.name === name,
+  ) ?? systems.find((each) => /\.([cm]?[jt]s|txt)$/i.test(name) && baseOf(each.name) === baseOf(name))

@@ -38,9 +38,15 @@ function mapWithin<Value>(value: Value, replace: (record: Fields) => Fields): Va
   ) as Value
 }
 
-/** The old version's model. A variant's machines copy every field, so only its `keeps` can tell which ones it knows. */
+/** A variant's machines copy every field, so only its `keeps` can tell which ones it knows. Throws if it has none. */
+export function keepsField(version: Variant | undefined, name: string): boolean {
+  if (version !== undefined && version.keeps === undefined)
+    throw new MachineFailure(`from needs keeps: ['${name}'] if it stores this field, or else keeps: []`)
+  return version?.keeps?.includes(name) ?? false
+}
+
+/** The old version's model. */
 export function withDroppedFields(network: ServerNetwork, version: Variant | undefined): ServerNetwork {
-  const keeps = version === undefined ? [] : version.keeps
   return {
     ...network,
     step(process, local, event) {
@@ -49,16 +55,12 @@ export function withDroppedFields(network: ServerNetwork, version: Variant | und
       const unknown = new Set<string>()
       // After a rollback, the disk has the new version's transactions.
       mapWithin(event.type === 'START' ? serverIn(local) : event, (record) => {
-        for (const name of addedTo(record)) if (!keeps?.includes(name)) unknown.add(name)
+        for (const name of addedTo(record)) if (!version?.keeps?.includes(name)) unknown.add(name)
         return record
       })
       if (step === null || unknown.size === 0) return step
       function drop(record: Fields): Fields {
-        const dropped = addedTo(record).filter((name) => unknown.has(name))
-        if (dropped.length > 0 && keeps === undefined)
-          throw new MachineFailure(
-            `from needs keeps: ['${dropped[0]}'] if it stores this field, or else keeps: []`,
-          )
+        const dropped = addedTo(record).filter((name) => unknown.has(name) && !keepsField(version, name))
         return Object.fromEntries(Object.entries(record).filter(([name]) => !dropped.includes(name)))
       }
       return { ...step, local: mapWithin(step.local, drop), sends: mapWithin(step.sends, drop) }

@@ -17,7 +17,7 @@ import {
   type RolloutSetup,
   rolloutSteps,
 } from './rollout-steps.js'
-import { fixesLeader, parseRollout } from './rollout.js'
+import { fixesLeader, parseRollout, withoutTree } from './rollout.js'
 import { withUnknownPackets } from './unknown-packets.js'
 import {
   install,
@@ -49,7 +49,7 @@ export function mixedNetwork(
   }
   const { processes: names, stages, cameTo } = versions.changed
   const setup = {
-    rollout: parseRollout(upgrade),
+    rollout: withoutTree(parseRollout(upgrade)),
     names,
     voters: Number(bounds['servers']),
     observers: Number(bounds['observers']),

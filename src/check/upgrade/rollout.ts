@@ -7,18 +7,35 @@ export type Order = `${'leader' | 'observers' | number}-${'first' | 'last'}`
 /**
  * `true` allows every mix, and rollbacks. `forward` and an order allow no rollback. `offline` stops all old servers at once, and
  * starts them as new ones. `old` and `new` have one version.
+ *
+ * Three concern only the tree. In `gated`, clients send new requests only while all servers are new. `gated-forward` also allows no
+ * rollback after the first. `offline-purged` starts the new servers from snapshots, without the old logs.
  */
-export type Rollout = true | 'forward' | 'offline' | 'old' | 'new' | Order
+export type Rollout = true | (typeof namedRollouts)[number] | Order
+
+const namedRollouts = [
+  'forward',
+  'offline',
+  'old',
+  'new',
+  'gated',
+  'gated-forward',
+  'offline-purged',
+] as const
+
+/** The same rollout in a model without a tree. */
+export const withoutTree = (rollout: Rollout): Rollout =>
+  rollout === 'offline-purged' ? 'offline' : String(rollout).startsWith('gated') || rollout
 
 /** For each server, whether it runs the new version. */
 export type Mix = readonly boolean[]
 
 /** Throws an {@link InputError} for another value. */
 export function parseRollout(bound: unknown): Rollout {
-  const isNamed = /^(forward|offline|old|new|(leader|observers|\d+)-(first|last))$/.test(String(bound))
-  if (bound === true || isNamed) return bound as Rollout
+  const isOrder = /^(leader|observers|\d+)-(first|last)$/.test(String(bound))
+  if (bound === true || isOrder || namedRollouts.some((name) => name === bound)) return bound as Rollout
   throw new InputError(
-    `the bound upgrade is true, forward, offline, old, new, or an order such as leader-last; found ${String(bound)}`,
+    `the bound upgrade is true, ${namedRollouts.join(', ')}, or an order such as leader-last; found ${String(bound)}`,
   )
 }
 

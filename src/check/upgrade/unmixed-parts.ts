@@ -11,21 +11,25 @@ import {
   placeOf,
   transitionsOf,
 } from '../coverage/transitions-of.js'
-import { changedMachines, type ModelOption, runs } from '../model/model-options.js'
+import { type ModelOption, runs } from '../model/model-options.js'
+import { findDifferingKeys } from './replicated-parts.js'
 
 /** The ids of the machines in which the versions differ. That includes changes which only the old version has. */
 function differingMachines({ from, ...changed }: Variant): readonly string[] {
-  const differing = (before: object = {}, after: object = {}) =>
-    Object.fromEntries(
-      Object.entries({ ...before, ...after }).filter(
-        ([key]) => Reflect.get(before, key) !== Reflect.get(after, key),
-      ),
-    )
-  return changedMachines({
-    machines: differing(from?.machines, changed.machines),
-    requests: differing(from?.requests, changed.requests),
-    ...(from?.quorums !== changed.quorums && { quorums: {} }),
-  })
+  // A request without `evaluate` is served by the machine `service`.
+  const ofRequests = findDifferingKeys(from?.requests, changed.requests).map((op) =>
+    [from?.requests?.[op], changed.requests?.[op]].some((each) => each && !each.evaluate)
+      ? 'service'
+      : 'tree',
+  )
+  return [
+    ...new Set([
+      ...findDifferingKeys(from?.machines, changed.machines),
+      ...(from?.quorums === changed.quorums ? [] : ['leader']),
+      ...ofRequests,
+      ...findDifferingKeys(from?.transactions, changed.transactions).map(() => 'recovery'),
+    ]),
+  ]
 }
 
 /** Why these models can't judge an upgrade; undefined if they run all machines that differ. */
@@ -51,7 +55,8 @@ export function findUnreachedTransitions(
   covered: readonly CoverageSummary[],
   models: readonly Pick<ModelOption, 'never'>[],
 ): UnreachedTransitions {
-  const counts = coveredByAll(covered).transitions
+  const { transitions: counts, mixed = {} } = coveredByAll(covered)
+  const unshown = Object.keys(mixed).find((part) => !mixed[part])
   // No bound lets these models change members, so their verdict is about fixed members anyway.
   const isExcluded = ({ event, rules }: DefinedTransition): boolean =>
     models.every(
@@ -71,6 +76,7 @@ export function findUnreachedTransitions(
     })
   const first = unreached.find(({ isMixedElsewhere }) => !isMixedElsewhere)?.transition
   return {
+    ...(unshown && { unmixed: `no run of this check has ${unshown}; add samples that cause one` }),
     ...(first && {
       unmixed: `no mix of this check reaches the changed transition ${formatTransition(toCount(first))}`,
     }),

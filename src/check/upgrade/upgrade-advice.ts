@@ -3,14 +3,17 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest, Violation } from '../model/counterexample.js'
+import { findOwnRequests } from './replicated-parts.js'
 import { formatOrder, type Order, type Rollout } from './rollout.js'
-import { distinctTrials, type Trial, withBounds, withoutFailover } from './upgrade-trials.js'
+import { distinctTrials, isOfReplicas, type Trial, withBounds, withoutFailover } from './upgrade-trials.js'
 
 /** The line `upgrade`. `holds` and `violated` are the results of a default check's small run. */
 export interface UpgradeAdvice {
   readonly verdict:
     | 'any order'
     | 'no rollback'
+    | 'clients last'
+    | 'old servers fail'
     | 'one order'
     | 'stop all servers'
     | 'no safe way'
@@ -83,7 +86,34 @@ export async function adviseOn(
       verdict: 'not known',
       says: `in some mix, ${harm}, and without rollbacks ${formatHarm(forward)}`,
     }
-  return adviseOnOrder(forward, trials, variant, find)
+  return (
+    (await adviseOnClients(forward, trials, variant, find)) ?? adviseOnOrder(forward, trials, variant, find)
+  )
+}
+
+/** Undefined unless clients can avoid the violation by waiting with the new requests. */
+async function adviseOnClients(
+  broken: MixedRun,
+  trials: readonly Trial[],
+  variant: Variant,
+  find: FindObjection,
+): Promise<UpgradeAdvice | undefined> {
+  const added = findOwnRequests(variant, variant.from)
+  if (added.length === 0 || !isOfReplicas(broken)) return undefined
+  const waiting = (rollback: string): UpgradeAdvice => ({
+    verdict: 'clients last',
+    says: `any order, if clients use ${added.join(' and ')} only after the last upgrade; ${rollback}; before that upgrade, ${formatHarm(broken)}`,
+  })
+  const gated = await find(trials, 'gated')
+  if (gated === undefined) return waiting('they must stop before a rollback')
+  const forward = isOpen(gated) ? gated : await find(trials, 'gated-forward')
+  if (forward === undefined) return waiting('no rollback from then on')
+  return isOpen(forward)
+    ? {
+        verdict: 'not known',
+        says: `in some mix, ${formatHarm(broken)}, and if clients wait ${formatHarm(forward)}`,
+      }
+    : undefined
 }
 
 async function adviseOnOrder(
@@ -107,6 +137,7 @@ async function adviseOnOrder(
   const order = await findLeadersTurn(broken.trial, trials, find)
   const failover = `can elect ${order === 'leader-first' ? 'an old' : 'a new'} server`
   const isCalm = (trial: Trial) =>
+    !isOfReplicas(trial) &&
     withoutFailover(trial).some(
       ({ request }) => keyOfBounds(request.bounds) === keyOfBounds(trial.request.bounds),
     )
@@ -124,9 +155,18 @@ async function adviseOnOrder(
   const alone = await find([offline.trial], 'new')
   if (alone !== undefined)
     return { verdict: 'not known', says: `${mixed}, and with new servers alone ${formatHarm(alone)}` }
-  return isOpen(offline)
-    ? { verdict: 'not known', says: `${mixed}, and after a stop of all servers ${formatHarm(offline)}` }
-    : { verdict: 'no safe way', says: `even after a stop of all servers, ${formatHarm(offline)}` }
+  const purged =
+    isOfReplicas(offline) && !isOpen(offline)
+      ? await find(distinctTrials(restarts), 'offline-purged')
+      : offline
+  if (purged === undefined)
+    return {
+      verdict: 'stop all servers',
+      says: `${mixed}; start each from a snapshot of the final tree, without its old log`,
+    }
+  return isOpen(purged)
+    ? { verdict: 'not known', says: `${mixed}, and after a stop of all servers ${formatHarm(purged)}` }
+    : { verdict: 'no safe way', says: `even after a stop of all servers, ${formatHarm(purged)}` }
 }
 
 /** The order that holds while one server leads, if the opposite one doesn't. */

@@ -6,6 +6,7 @@ import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import { combinationsAround } from '../larger-bounds/small-corners.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
+import { replicasOption } from './replicated-parts.js'
 
 /** A run without its bound `upgrade`. */
 export interface Trial {
@@ -17,6 +18,9 @@ export interface Trial {
   /** Whether it may be a small corner. Earlier ones can make it needless. */
   readonly isSmall?: boolean
 }
+
+export const isOfReplicas = ({ request }: Pick<Trial, 'request'>): boolean =>
+  request.model === replicasOption.name
 
 /** The least bounds in which a server that has served restarts, and a leader is elected again. */
 const forRestart: Readonly<Record<string, Bounds>> = {
@@ -162,6 +166,8 @@ export function distinctTrials(trials: readonly Trial[]): readonly Trial[] {
 /** The same run with one leader and no fault. Empty for a model that can't fix its leader. */
 export function withoutFailover(trial: Trial): readonly Trial[] {
   const { request } = trial
+  // The rollout alone fixes that model's leader.
+  if (isOfReplicas(trial)) return [trial]
   if (request.model !== 'ensemble' && request.model !== 'answers') return []
   const epochs = request.model === 'ensemble' ? 1 : 0
   return [{ ...trial, request: withBounds(request, { epochs, ...noFaults }) }]

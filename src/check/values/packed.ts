@@ -9,22 +9,39 @@ const unpackers = new Map<unknown, (items: never[]) => unknown>([
   ['#set', (items) => new Set(items)],
 ])
 
+/** Objects with their converted forms, in both directions. Conversions with the same table share their parts. */
+export type Converted = Map<unknown, unknown>
+
 /** Maps keep their order, and become read-only. Throws a TypeError for instances of other classes. */
-export function pack(value: unknown): unknown {
+export function pack(value: unknown, converted?: Converted): unknown {
   if (typeof value === 'bigint') return ['#bigint', String(value)]
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map(pack)
-  if (value instanceof Uint8Array) return ['#bytes', ...value]
-  if (value instanceof Map) return ['#map', ...[...freezeMap(value)].map(pack)]
-  if (value instanceof Set) return ['#set', ...[...value].map(pack)]
-  if (Object.getPrototypeOf(value) !== Object.prototype) throw notPlain(value)
-  return mapFields(value, pack)
+  const known = converted?.get(value)
+  if (known !== undefined) return known
+  const made = packObject(value, (part) => pack(part, converted))
+  converted?.set(value, made)
+  return made
 }
 
-export function unpack(value: unknown): unknown {
+function packObject(value: object, packPart: (part: unknown) => unknown): unknown {
+  if (Array.isArray(value)) return value.map(packPart)
+  if (value instanceof Uint8Array) return ['#bytes', ...value]
+  if (value instanceof Map) return ['#map', ...[...freezeMap(value)].map(packPart)]
+  if (value instanceof Set) return ['#set', ...[...value].map(packPart)]
+  if (Object.getPrototypeOf(value) !== Object.prototype) throw notPlain(value)
+  return mapFields(value, packPart)
+}
+
+export function unpack(value: unknown, converted?: Converted): unknown {
   if (typeof value !== 'object' || value === null) return value
-  if (!Array.isArray(value)) return mapFields(value, unpack)
-  return unpackers.get(value[0])?.(value.slice(1).map(unpack) as never[]) ?? value.map(unpack)
+  const known = converted?.get(value)
+  if (known !== undefined) return known
+  const unpackPart = (part: unknown) => unpack(part, converted)
+  const made = Array.isArray(value)
+    ? (unpackers.get(value[0])?.(value.slice(1).map(unpackPart) as never[]) ?? value.map(unpackPart))
+    : mapFields(value, unpackPart)
+  converted?.set(value, made).set(made, value)
+  return made
 }
 
 function mapFields(value: object, convert: (field: unknown) => unknown): object {

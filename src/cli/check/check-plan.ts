@@ -14,7 +14,14 @@ import { hasComparedModel } from '../../check/proof/within-proof.js'
 import { readMerged } from '../part/merged-report.js'
 import { UsageError } from '../usage.js'
 import type { CheckFlags } from './check-syntax.js'
-import { givenVariant, modelRequests, remainingRequests } from './model-requests.js'
+import {
+  changesNothing,
+  givenVariant,
+  modelRequests,
+  newServersAlone,
+  remainingRequests,
+  replicasRequests,
+} from './model-requests.js'
 
 export interface CheckPlan {
   /** The models to check, each with its bounds: limits such as the number of servers or crashes. */
@@ -31,8 +38,12 @@ export interface CheckPlan {
   readonly beyond: boolean
   /** `--proof`: the check fails unless the machines refine the proved abstract protocol of `spec/proof`. */
   readonly proof: boolean
-  /** Present with `--upgrade`. Its runs keep the bounds that `flagged` names. */
-  readonly upgrade?: { readonly flagged: readonly string[]; readonly hasWalks: boolean }
+  /** Present with `--upgrade`. Its runs keep the bounds that `flagged` names. `replicas` are those of the replicated tree. */
+  readonly upgrade?: {
+    readonly flagged: readonly string[]
+    readonly hasWalks: boolean
+    readonly replicas: readonly ModelRequest[]
+  }
   /** Whether other processes share the work. */
   readonly isShared: boolean
   /** Whether counterexamples show every step. */
@@ -55,7 +66,12 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
   const { upgrade, ...bounds } = given?.bounds ?? {}
   const variant = given && { ...given, bounds }
   const isUpgrade = flags.upgrade || upgrade === true
-  const asked = modelRequests(flags, models, variant)
+  const replicas = isUpgrade ? replicasRequests(flags, variant!) : []
+  // No other model has anything to check if only the old version or the types of transactions differ from the spec.
+  const asked =
+    replicas.length > 0 && changesNothing(variant!)
+      ? [newServersAlone(replicas[0]!, flags, models)]
+      : modelRequests(flags, models, variant)
   const requests = variant === undefined ? smallestFirst(asked) : finalPassLast(asked, models)
   const earlier = flags.after === undefined ? undefined : earlierWalks(flags.after)
   if (flags.proof && !hasComparedModel(requests))
@@ -85,7 +101,9 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
     json: flags.json,
     ...(flags['raise-bounds'] || flags.rungs ? { minutes: flags.minutes } : {}),
     beyond: !flags['no-beyond'] && !isUpgrade,
-    ...(isUpgrade && { upgrade: { flagged: [...flags.given.keys()], hasWalks: !flags['no-beyond'] } }),
+    ...(isUpgrade && {
+      upgrade: { flagged: [...flags.given.keys()], hasWalks: !flags['no-beyond'], replicas },
+    }),
     proof: flags.proof,
     isShared: flags.shard !== undefined,
     all: flags.all,

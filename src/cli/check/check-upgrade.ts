@@ -1,4 +1,5 @@
 /** `zoospec check --upgrade`, and the line `upgrade` of a default check: a variant beside servers of the old version. */
+import type { Variant } from '../../../spec/variants/variant.js'
 import { amount } from '../../base/text/format-numbers.js'
 import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
@@ -17,6 +18,7 @@ import { changedMachines, ownChecks } from '../../check/model/model-options.js'
 import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
+import { findOwnRequests, replicasOption } from '../../check/upgrade/replicated-parts.js'
 import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
 import { findUnmixedMachines, findUnreachedTransitions } from '../../check/upgrade/unmixed-parts.js'
 import {
@@ -27,7 +29,13 @@ import {
   type MixedRun,
   type UpgradeAdvice,
 } from '../../check/upgrade/upgrade-advice.js'
-import { planTrials, smallTrials, withBounds } from '../../check/upgrade/upgrade-trials.js'
+import {
+  isOfReplicas,
+  planTrials,
+  smallTrials,
+  type Trial,
+  withBounds,
+} from '../../check/upgrade/upgrade-trials.js'
 import { specMachines } from '../../check/variants/spec-machines.js'
 import type { Output } from '../terminal/output.js'
 import type { CheckPlan } from './check-plan.js'
@@ -39,13 +47,13 @@ const corner = { ...oneThread, states: smallStates }
 const walks = { ...oneThread, walk: true, states: 12_000 }
 
 const aboutPackets =
-  "a server treats an unknown packet as Apache does: it closes a handshake, exits where DIFF, TRUNC or SNAP is due, and ignores it later. Bytes and file formats aren't modelled"
+  'a server treats an unknown packet as Apache does: it closes a handshake, exits where DIFF, TRUNC or SNAP is due, and ignores it later'
 
 const passes = ({ verdict }: CheckResult): boolean =>
   ['holds', 'not exercised', 'found nothing'].includes(verdict)
 
 const namesOrder = ({ verdict }: UpgradeAdvice): boolean =>
-  ['any order', 'no rollback', 'one order'].includes(verdict)
+  ['any order', 'no rollback', 'clients last', 'one order'].includes(verdict)
 
 function withRollout(request: ModelRequest, upgrade: Rollout): ModelRequest {
   const { bounds } = withBounds(request, { lagging: false, ...(fixesLeader(upgrade) && { symmetry: false }) })
@@ -112,33 +120,48 @@ export async function checkUpgrade(
   signal: AbortSignal,
 ): Promise<CheckedUpgrade> {
   const variant = plan.variant!
-  const requests = mixableIn(plan, on)
+  const { replicas } = plan.upgrade!
+  const requests = changedMachines(variant).length === 0 ? [] : mixableIn(plan, on)
   const models = on.models.filter(({ name }) => requests.some(({ model }) => model === name))
-  const unmixed = findUnmixedMachines(variant, models)
+  const unmixed = findUnmixedMachines(variant, [...models, replicasOption])
   const open = (says: string, verdict: Verdict = 'unfinished'): CheckedUpgrade => ({
     verdict,
     advice: { verdict: 'not known', says },
   })
-  if (requests.length === 0 || changedMachines(variant).length === 0)
+  if (requests.length + replicas.length === 0)
     return open(unmixed ?? 'no model of this check mixes versions of a changed machine')
 
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)
-  const trials = planTrials(requests, models, variant, plan.upgrade!)
+  const onTree = replicas.map((request) => ({ request, isWalk: false }))
+  const repaired = await findRepairedReplay(onTree, variant, find)
+  const trials = [
+    ...onTree.filter((trial) => trial !== repaired?.trial),
+    ...(requests.length === 0 ? [] : planTrials(requests, models, variant, plan.upgrade!)),
+  ]
   const broken = await find(trials, true)
-  const everyMix = [...done]
-  const decisive = broken ?? everyMix.find(({ result }) => result.verdict === 'holds') ?? everyMix[0]!
+  const everyMix = done.filter(({ request }) => request.bounds['upgrade'] === true)
+  // The tree's runs can't show that a change of the broadcast is exercised.
+  const main = everyMix.filter((run) => requests.length === 0 || !isOfReplicas(run))
+  const decisive = broken ?? repaired ?? main.find(({ result }) => result.verdict === 'holds') ?? main[0]!
   const findUnreached = () =>
     findUnreachedTransitions(
       variant,
       specMachines,
       done.map((run) => run.result.covered),
-      models,
+      models.length > 0 ? models : [{ never: [] }],
     )
 
   async function decide(): Promise<CheckedUpgrade> {
     const { result } = decisive
     const findUnmixed = () => unmixed ?? findUnreached().unmixed
+    if (decisive === repaired) {
+      const [missing, alone] = [findUnmixed(), `with old servers alone, ${formatHarm(repaired)}`]
+      const says = `upgrade in any order, but compare the trees afterwards: ${alone}`
+      return missing
+        ? open(`${missing}, and ${alone}`, 'violated')
+        : { verdict: 'violated', advice: { verdict: 'old servers fail', says } }
+    }
     if (result.verdict === 'violated') {
       const withdraw = (part: string) => open(`${part}, and in some mix, ${formatHarm(decisive)}`, 'violated')
       // Even after a stop of all servers, an unmixed machine may fail on the old disks.
@@ -153,8 +176,8 @@ export async function checkUpgrade(
     const largest = everyMix
       .filter((run) => run.result.verdict === 'holds' && run.request.model === decisive.request.model)
       .reduce((a, b) => (b.result.distinct > a.result.distinct ? b : a))
-    const restarts = trials.some(({ request }) => request.bounds['crashes'])
-    const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}`
+    const restarts = requests.length === 0 || trials.some(({ request }) => request.bounds['crashes'])
+    const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}${formatRefused(variant)}`
     const missing = findUnmixed()
     return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says } }
   }
@@ -164,19 +187,44 @@ export async function checkUpgrade(
     if (plan.json) await shown.show(request, result, {})
     else shown.add(request, result)
   const own = [variant, variant.from].flatMap((each) =>
-    each ? [...ownChecks(each).map(({ rule }) => rule), ...(each.replaces ?? [])] : [],
+    each
+      ? [...ownChecks(each).map(({ rule }) => rule), ...((requests.length > 0 && each.replaces) || [])]
+      : [],
   )
   const notJudged = [...new Set([...own, ...rulesOfOneOrder(variant)])]
   const { assumed } = findUnreached()
-  const assumes = [
-    ...(assumed > 0 && namesOrder(checked.advice)
-      ? [`changed transitions that no mix reaches (${assumed}) are as safe as the same change elsewhere`]
-      : []),
-    aboutPackets,
-  ].join('; ')
+  const assumes =
+    [
+      ...(assumed > 0 && namesOrder(checked.advice)
+        ? [`changed transitions that no mix reaches (${assumed}) are as safe as the same change elsewhere`]
+        : []),
+      ...(repaired ? ['no snapshot of a mix is taken during writes, since old servers alone fail then'] : []),
+      ...(replicas.length > 0 ? [replicasOption.assumes] : []),
+      ...(requests.length > 0 ? [aboutPackets] : []),
+    ].join('; ') + ". Bytes and file formats aren't modelled"
   if (!plan.json) output.write('\n')
   await shown.show(decisive.request, decisive.result, { upgrade: checked.advice, assumes, notJudged })
   return checked
+}
+
+/** The run in which old servers alone fail to replay over a fuzzy snapshot, if new ones alone don't. Every mix would repeat that failure. */
+async function findRepairedReplay(
+  trials: readonly Trial[],
+  { from }: Variant,
+  find: FindObjection,
+): Promise<MixedRun | undefined> {
+  if (from?.machines['recovery'] === undefined) return undefined
+  const fuzzy = trials.filter(({ request }) => request.bounds['fuzzy'])
+  const old = await find(fuzzy, 'old')
+  return old?.result.verdict === 'violated' && (await find(fuzzy, 'new')) === undefined ? old : undefined
+}
+
+/** A refusal violates nothing, but release notes must mention it. */
+function formatRefused(variant: Variant): string {
+  const unknown = { old: findOwnRequests(variant, variant.from), new: findOwnRequests(variant.from, variant) }
+  return Object.entries(unknown)
+    .map(([version, ops]) => (ops.length === 0 ? '' : `; ${version} servers refuse ${ops.join(' and ')}`))
+    .join('')
 }
 
 /** @param done collects the runs */

@@ -28,6 +28,7 @@ import {
 } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
+import { planReplicas } from '../../check/upgrade/replicated-parts.js'
 import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
 import type { RawFlags } from '../arguments/syntax.js'
 import { UsageError } from '../usage.js'
@@ -123,6 +124,36 @@ function smallRequests(
   )
 }
 
+export const changesNothing = (variant: Variant): boolean =>
+  changedMachines(variant).length + ownChecks(variant).length === 0
+
+/** The runs of `--upgrade` on a replicated tree. A variant's own `requests` suit another model, so they count only if it has none. */
+export function replicasRequests(
+  { given, variant: file }: ModelFlags,
+  variant: Variant,
+): readonly ModelRequest[] {
+  const requests = given.get('requests') ?? (changesNothing(variant) ? variant.bounds['requests'] : undefined)
+  return planReplicas(variant, file!, requests === undefined ? undefined : Number(requests))
+}
+
+/** The run within the bounds, for a variant that only `replicas` checks. Throws a {@link UsageError} for another model's flag. */
+export function newServersAlone(
+  request: ModelRequest,
+  flags: ModelFlags,
+  models: readonly ModelOption[],
+): ModelRequest {
+  const named = [
+    ...Object.keys(givenBounds(flags, models)),
+    ...['model', 'bounds'].filter((name) => flags.given.has(name)),
+  ]
+  const odd = named.find((name) => name !== 'requests')
+  if (odd !== undefined)
+    throw new UsageError(
+      `only the model ${request.model} checks this variant, and it takes only --requests; remove --${odd}`,
+    )
+  return { ...request, bounds: { ...request.bounds, upgrade: 'new' } }
+}
+
 /** The variant of `--variant`. Throws errors about its file. */
 export async function givenVariant({ variant }: ModelFlags): Promise<Variant | undefined> {
   return variant === undefined ? undefined : loadVariant(variant)
@@ -134,9 +165,9 @@ function chosenModels(
   variant: Variant | undefined,
   models: readonly ModelOption[],
 ): readonly ModelOption[] | string {
-  if (variant !== undefined && changedMachines(variant).length + ownChecks(variant).length === 0)
+  if (variant !== undefined && changesNothing(variant))
     throw new UsageError(
-      `the variant ${variant.id} changes no machine and has no quorums, invariants or goals: there is nothing to check`,
+      `the variant ${variant.id} changes no machine and has no quorums, invariants or goals: there is nothing to check${(variant.transactions ?? variant.unknown) ? ' without --upgrade' : ''}`,
     )
   // A variant may name its model in `bounds.model`.
   const name = named ?? (typeof variant?.bounds['model'] === 'string' ? variant.bounds['model'] : undefined)

@@ -170,25 +170,22 @@ test.serial('a synchronized follower that restarts and settles on an old vote ac
 })
 
 test.serial('a machine that no model mixes, and a run that ends early, prove nothing', async (t) => {
-  const unmixed = await run(exampleFile('delete-own-acl'), '--upgrade', '--model', 'tree', '--requests', '1')
+  const unmixed = await run(exampleFile('watch-limit'), '--upgrade', '--requests', '1')
   t.regex(unmixed.text, /upgrade: not known: no model of this check mixes/)
   const early = await run(fileOf(t, 'local'), '--upgrade', '--states', '500')
   t.regex(early.text, /upgrade: not known: a run has ended early/)
   t.deepEqual([unmixed.code, early.code], [3, 3])
 })
 
-const newWrite =
-  "requests: { touch: { kind: 'write', samples: [{ path: '/a' }], evaluate: (tree, { path }, { run }) => run(tree, { op: 'delete', path, version: -1 }) } }"
-
 test.serial('no order is named beside a part that was never mixed', async (t) => {
   const request = await run(
-    fileOf(t, 'hintOfObservers', `from: { ...changes.local, ${newWrite} }`),
+    fileOf(t, 'hintOfObservers', 'from: { ...changes.local, machines: { session: (same) => same } }'),
     '--upgrade',
     ...calm,
   )
   t.regex(
     request.text,
-    /upgrade: not known: no model of this check mixes versions of tree, service, and in some mix/,
+    /upgrade: not known: no model of this check mixes versions of session, and in some mix/,
   )
   const transition = await run(fileOf(t, 'hintNeverSent'), '--upgrade', ...calm)
   t.regex(transition.text, /upgrade: not known: no mix of this check reaches .*leader: HINT/)

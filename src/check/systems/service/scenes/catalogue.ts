@@ -72,7 +72,7 @@ export const setQuota = (limits: string): readonly Request[] => [
 /** The znodes of `scenes.ts`, and a missing one. */
 export const usualPaths = ['/a', '/a/b', '/a/b/c', '/a/d', '/a/e', '/a/x']
 
-const onPath = (path: string): readonly Request[] => [
+export const onPath = (path: string): readonly Request[] => [
   create(path),
   create(`${path === '/' ? '' : path}/y`),
   remove(path),
