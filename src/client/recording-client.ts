@@ -90,6 +90,11 @@ export class Client {
     return this.response?.sessionId ?? 0n
   }
 
+  /** The negotiated timeout in milliseconds; 0 without a session. */
+  get timeOut(): number {
+    return this.response?.timeOut ?? 0
+  }
+
   get passwd(): Uint8Array {
     return this.response?.passwd ?? new Uint8Array(16)
   }

@@ -14,7 +14,6 @@ import { reportOpenAccess } from '../../server/report-open-access.js'
 import { StorageError } from '../../server/storage/errors.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { serverSettings } from '../serve/server-settings.js'
-import { checkMembers } from './check-members.js'
 
 export const syntax = defineSyntax({
   usage: 'configuration [zoo.cfg]',
@@ -58,7 +57,9 @@ async function checkSettings(file: string, environment: Environment): Promise<Co
     warnings.push(...read.warnings)
     reportOpenAccess(config, logger)
     if (ensemble === undefined) checkStandalone(read, file, logger)
-    const sid = ensemble && checkMembers(read, ensemble, file, environment, logger)
+    // It loads a whole member.
+    const sid =
+      ensemble && (await import('./check-members.js')).checkMembers(read, ensemble, file, environment, logger)
     if (sid !== undefined) warnings.push(...takeOwnLine(read, ensemble!, sid, file))
     const { sslQuorum, portUnification, tls, quorumTls } = config
     if (acceptsTls(config)) await TlsContext.load(tls, logger)

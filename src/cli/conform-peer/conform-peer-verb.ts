@@ -21,7 +21,6 @@ import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { requireShell } from '../usage.js'
 import { syntax, type PeerFlags } from './conform-peer-syntax.js'
-import { conformReal } from './conform-real.js'
 
 export { syntax }
 
@@ -35,9 +34,10 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   const { flags } = parseArguments(syntax, args)
   requireShell('conform peer')
   try {
-    return await (flags.real === undefined
-      ? runScripted(flags, output)
-      : conformReal(flags.real, flags, output))
+    if (flags.real === undefined) return await runScripted(flags, output)
+    // The checker and the simulation take long to load.
+    const { conformReal } = await import('./conform-real.js')
+    return await conformReal(flags.real, flags, output)
   } catch (error) {
     if (!(error instanceof UnusableTarget)) throw error
     output.aside.write(`${error.message}\n`)

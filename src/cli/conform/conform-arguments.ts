@@ -160,7 +160,16 @@ export interface ConformArguments {
   readonly args: readonly string[]
 }
 
-export function conformArguments(args: readonly string[]): ConformArguments {
+export const conformArguments = (args: readonly string[]): ConformArguments =>
+  withCases(parseWithoutCases(args))
+
+/** Generating the cases takes seconds. Throws `UsageError` if the flags select none. */
+export function withCases(parsed: ConformArguments): ConformArguments {
+  const { flags, addresses } = parsed
+  return flags.all ? parsed : { ...parsed, ...chooseCases(flags, Math.max(addresses.length, flags.servers)) }
+}
+
+export function parseWithoutCases(args: readonly string[]): ConformArguments {
   const { positional, flags } = parseArguments(syntax, args)
   const { launch, release, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
   if (launch !== undefined && positional.length > 0) throw new UsageError(launchesItself)
@@ -173,9 +182,8 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     addresses,
     lines,
     servers: flags.servers,
-    ...(flags.all
-      ? { cases: [], unselected: [] }
-      : chooseCases(flags, Math.max(addresses.length, flags.servers))),
+    cases: [],
+    unselected: [],
     options: {
       without: flags.without ?? [],
       configured,

@@ -11,12 +11,12 @@ import type { Result, Suite } from '../../conform/suite/result.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
 import { RunningCases } from '../../conform/suite/running-cases.js'
 import { type Address, nameOf, type SpareTarget } from '../../conform/suite/target/target.js'
-import { Interrupted } from '../../conform/suite/visit-target.js'
+import { Interrupted, openFirstSession } from '../../conform/suite/visit-target.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { baselineOf } from './baseline-argument.js'
 import { withCaseProgress } from './case-progress.js'
-import { conformArguments, type ConformArguments } from './conform-arguments.js'
+import { type ConformArguments, parseWithoutCases, withCases } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
 import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
@@ -39,7 +39,7 @@ export async function conformWith(
   output: Output,
   signal?: AbortSignal,
 ): Promise<number> {
-  const given = await withVariant(conformArguments(args))
+  const given = await withVariant(parseWithoutCases(args))
   const parsed = {
     ...given,
     options: { ...given.options, running: new RunningCases(), ...(signal && { signal }) },
@@ -49,10 +49,12 @@ export async function conformWith(
   try {
     // The other suites take long to load.
     if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
-    if (flags.compare !== undefined) return await compare(parsed, flags.compare, output)
+    if (flags.compare !== undefined) return await compare(withCases(parsed), flags.compare, output)
     const baseline = baselineOf(flags.baseline, [suiteOf(parsed)], parsed.options.variantSpec?.variant.id)
     const test = (target: ConformArguments) => report(target, baseline, output)
-    return await (launch === undefined ? test(parsed) : withLaunched(parsed, launch, output, test))
+    return await (launch === undefined
+      ? withServer(parsed, test)
+      : withLaunched(withCases(parsed), launch, output, test))
   } catch (error) {
     if (error instanceof Interrupted) {
       progress(output, '')
@@ -72,6 +74,21 @@ async function withVariant(parsed: ConformArguments): Promise<ConformArguments> 
   const { loadVariant } = await import('../../check/io/variant-file.js')
   const { VariantSpec } = await import('../../conform/suite/oracle/variant-spec.js')
   return { ...parsed, options: { ...parsed.options, variantSpec: new VariantSpec(await loadVariant(file)) } }
+}
+
+/** Connects before it generates the cases, unless a flag names some: a mistake there is reported without a server. */
+async function withServer(
+  parsed: ConformArguments,
+  test: (target: ConformArguments) => Promise<number>,
+): Promise<number> {
+  const { addresses, flags, options } = parsed
+  if (flags.case !== undefined || flags.only.length + flags.except.length > 0) return test(withCases(parsed))
+  const firstSession = await openFirstSession(addresses[0]!, options)
+  try {
+    return await test(withCases({ ...parsed, options: { ...options, firstSession } }))
+  } finally {
+    await firstSession.close()
+  }
 }
 
 const suiteOf = ({ addresses, servers }: ConformArguments): Suite =>

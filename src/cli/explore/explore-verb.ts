@@ -9,7 +9,6 @@ import { loadModel, loadProcedure } from '../../check/io/model-file.js'
 import { importFile } from '../../check/io/source-file.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { InputError, didYouMean } from '../../check/model/input-error.js'
-import { systems } from '../../check/systems/systems-table.js'
 import { decodeEvent } from '../../server/trace/trace-codec.js'
 import { isPostmortem } from '../../site/film/opened/postmortem-story.js'
 import { apiPages } from '../../site/io/api-pages.js'
@@ -61,7 +60,7 @@ export async function exploreUntil(
     file !== undefined
       ? openedNamed(file)
       : model !== undefined
-        ? openedModel(model)
+        ? await openedModel(model)
         : openedVariant(variantFile)
   const { variant, recipe } = opened
   // Load the user's files here too, so that their errors appear in the terminal and not only in the browser.
@@ -134,8 +133,10 @@ function openedVariant(variant: string | undefined): OpenedPage {
   return variant === undefined ? { page: '' } : { page: `explorer.html#${named({ variant })}`, variant }
 }
 
-function openedModel(model: string): OpenedPage {
+async function openedModel(model: string): Promise<OpenedPage> {
   if (isModelFile(model)) return { page: `explorer.html#${named({ model })}`, recipe: model }
+  // The models take long to load.
+  const { systems } = await import('../../check/systems/systems-table.js')
   const names = systems.map(({ name }) => name)
   if (!names.includes(model))
     throw new InputError(

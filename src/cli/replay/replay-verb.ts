@@ -14,8 +14,6 @@ import { validateReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
-import { followCounterexample } from '../../simulate/on-servers/follow-counterexample.js'
-import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { terminal, type Output } from '../terminal/output.js'
@@ -140,6 +138,9 @@ async function replayOnServers(
   flags: Flags,
   output: Output,
 ): Promise<number> {
+  // The servers take as long to load as all the rest.
+  const { followCounterexample } = await import('../../simulate/on-servers/follow-counterexample.js')
+  const { followedJson, formatFollowed } = await import('../../simulate/on-servers/format-followed.js')
   const { plain } = await spaceOf(counterexample.request)
   const logger = flags.log ? logLines(output) : undefined
   const outcome = await followCounterexample(counterexample, plain, logger)

@@ -1,6 +1,7 @@
 /** The options of `visit-target.ts`, for one conformance run against a server or an ensemble (the "target"). */
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
+import type { FirstSession } from './first-session.js'
 import type { VariantSpec } from './oracle/variant-spec.js'
 import type { RunningCases } from './running-cases.js'
 import type { StatedSettings } from './target/configured.js'
@@ -27,6 +28,8 @@ export interface VisitOptions {
   readonly coverage?: Coverage
   /** Stops and starts the servers; without it, cases of crashes and pauses are skipped. */
   readonly control?: ServerControl
+  /** @internal A session that is already open, on the first address. */
+  readonly firstSession?: FirstSession
   /** @internal Starts a like ensemble that also has an observer. */
   readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */

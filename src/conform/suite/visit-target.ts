@@ -9,6 +9,7 @@ import { rarerFeatures } from './case-order.js'
 import { lostServer } from './outage-results.js'
 import type { SuiteParts } from './case-round.js'
 import { CasesOnTarget } from './cases-on-target.js'
+import { FirstSession } from './first-session.js'
 import { Commits } from './target/commits.js'
 import { findNeededFeatures } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
@@ -62,6 +63,16 @@ export async function visitTarget<T>(
   }
 }
 
+/** Throws `UnusableTarget` if there is no server, as a visit would. An interruption is left for the visit to report. */
+export async function openFirstSession(address: Address, options: VisitOptions): Promise<FirstSession> {
+  const opening = connect(address, ownSessionTimeout, ownReplyTimeout(options))
+  const client = await unlessInterrupted(opening, options.signal, () => {}).catch((error: unknown) => {
+    if (error instanceof Interrupted) return undefined
+    throw error
+  })
+  return new FirstSession(client)
+}
+
 /** A visit that was ended before its work was done. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
@@ -105,8 +116,7 @@ class SuiteOnTarget {
     private readonly addresses: readonly Address[],
     private readonly options: VisitOptions,
   ) {
-    // The minimum applies only to the suite's own requests. Cases use the user's limit.
-    this.replyTimeout = Math.max(options.replyTimeout ?? defaultReplyTimeout, minReplyTimeout)
+    this.replyTimeout = ownReplyTimeout(options)
     this.probeTimeout = Math.max(this.replyTimeout / 2, minReplyTimeout)
     this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
   }
@@ -117,7 +127,10 @@ class SuiteOnTarget {
     const { without = [], cases: chosen } = options
     // Reading all programs takes seconds. A session that was opened before could expire.
     const needed = chosen && (await this.unlessStopped(findNeededFeatures(chosen)))
-    for (const each of addresses) clients.push(await this.unlessStopped(connect(each, 40_000, replyTimeout)))
+    for (const each of addresses) {
+      const opened = await options.firstSession?.take()
+      clients.push(opened ?? (await this.unlessStopped(connect(each, ownSessionTimeout, replyTimeout))))
+    }
     const root = `/zoospec-${BigInt.asUintN(64, clients[0]!.sessionId).toString(36)}`
     const sessionIds = new SessionIds()
     const suiteRoot = new SuiteRoot(clients, root, replyTimeout, allowsHarm(options))
@@ -205,7 +218,7 @@ class SuiteOnTarget {
   /** It has a connection of its own, which an unreadable list of foreign znodes would end. */
   private async deleteLeftovers({ root, offers }: SuiteRoot): Promise<void> {
     const { addresses, clients, replyTimeout, probeTimeout, options } = this
-    const own = await connect(addresses[0]!, 40_000, probeTimeout).catch(() => undefined)
+    const own = await connect(addresses[0]!, ownSessionTimeout, probeTimeout).catch(() => undefined)
     const cleaner = new SuiteRoot(
       own ? clients.with(0, own) : clients,
       root,
@@ -259,6 +272,12 @@ const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */
 const minReplyTimeout = 3000
+
+/** The minimum applies only to the suite's own requests. Cases use the user's limit. */
+const ownReplyTimeout = ({ replyTimeout = defaultReplyTimeout }: VisitOptions): number =>
+  Math.max(replyTimeout, minReplyTimeout)
+
+const ownSessionTimeout = 40_000
 
 /** How long running cases may continue after an interruption, in milliseconds. */
 const finishingTime = 2000
