@@ -25,7 +25,11 @@ const releaseTests = [
 ].map((name) => `test/interop/${name}.test.ts`)
 
 export const tasks: Readonly<Record<string, Task>> = {
-  build: { about: 'builds the program and its libraries', needs: usualSteps },
+  build: {
+    about: 'builds the program and its libraries, and checks their types',
+    needs: usualSteps,
+    command: [compiler, '-p', 'tools/build/tsconfig.product.json'],
+  },
   'build:site': { about: 'builds the site for zoospec explore', needs: ['site'] },
   prepare: {
     about: 'builds everything',

@@ -22,7 +22,11 @@ interface Recipe {
 }
 
 const recipes: Readonly<Record<BuildStep, Recipe>> = {
-  types: { command: [compiler, '-p', 'tools/build/tsconfig.declarations.json'], output: '.tsbuildinfo' },
+  // Checking takes longer than writing the declarations, so the tasks `build` and `types` do it. Each further checker would repeat work.
+  types: {
+    command: [compiler, '-p', 'tools/build/tsconfig.declarations.json', '--noCheck', '--checkers', '1'],
+    output: '.tsbuildinfo',
+  },
   index: { command: ['dist/tools/build/write-spec-index.js'], output: 'spec-index.json' },
   site: { command: ['dist/tools/build/write-site.js'], output: 'site/index.html', after: 'index' },
   admin: { command: ['dist/tools/build/write-admin-page.js'], output: 'admin/index.html' },
