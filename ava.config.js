@@ -12,6 +12,8 @@ if (process.env['ZOOSPEC_BUILT'] === undefined) {
     const sources = compileChanged(import.meta.dirname)
     const { buildForTests, compiledPath, hasPatterns, listQuickTests, listTests, selectTests } =
       await import('./dist/tools/test-runner/test-files.js')
+    const { chooseSample } = await import('./dist/tools/test-runner/choose-seed.js')
+    process.env['SAMPLE'] = String(chooseSample(process.env['SAMPLE']))
     const { named } = selectTests(args, listTests())
     const isBare = !hasPatterns(args)
     const paths = isBare ? listQuickTests() : named.length > 0 ? named : listTests()

@@ -13,7 +13,7 @@ export interface Task {
 const tool = (name: string, ...args: string[]): readonly string[] => [`dist/tools/${name}.js`, ...args]
 const tests = (...args: string[]): readonly string[] => tool('test-runner/run-tests', ...args)
 
-const releaseTests = [
+export const releaseTests = [
   'data-directory',
   'storage',
   'member-storage',
@@ -43,6 +43,10 @@ export const tasks: Readonly<Record<string, Task>> = {
   },
   test: { about: 'runs the quick tests, or the named ones', command: tests() },
   watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
+  night: {
+    about: 'runs a part of the night, for --minutes N; the next call continues',
+    command: tool('test-runner/night-part'),
+  },
   soak: {
     about: 'runs the seeded tests with fresh seeds, for --minutes N',
     command: tool('test-runner/soak-tests'),

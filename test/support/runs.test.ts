@@ -2,7 +2,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { runNode } from './cli.js'
-import { sampleBy, sampleNumber, seed } from './runs.js'
+import { sampleBy, seed } from './runs.js'
 
 test('samples have one size, and successive seeds choose each item equally often', (t) => {
   const sizes = fc.integer({ min: 1, max: 30 })
@@ -27,9 +27,11 @@ test('a property draws its cases from the seed of the run', (t) => {
 test('the sample number moves the sample of a fixed seed, and WHOLE_LISTS selects all items', (t) => {
   const program = `import('./dist/test/support/runs.js').then(({ sampleOf }) => console.log(sampleOf([...Array(1000).keys()], 1000).join()))`
   const sample = (WHOLE_LISTS?: string) =>
-    runNode(['-e', program], { env: { ...process.env, SEED: '1', NIGHT: undefined, WHOLE_LISTS } })
+    runNode(['-e', program], {
+      env: { ...process.env, SEED: '1', SAMPLE: '41', NIGHT: undefined, WHOLE_LISTS },
+    })
       .stdout.split(',')
       .map(Number)
-  t.deepEqual(sample(), [(1 + sampleNumber) % 1000])
+  t.deepEqual(sample(), [42])
   t.is(sample('1').length, 1000)
 })

@@ -1,6 +1,6 @@
 /**
  * How much of a check runs: a part before a change lands, all of it in `npm run test:night`. The sample number and
- * the seed choose the part, and `SEED=7 npm test` repeats a run.
+ * the seed choose the part, and `SEED=7 SAMPLE=3 npm test` repeats a run.
  */
 export const isNight = process.env['NIGHT'] !== undefined
 
@@ -10,8 +10,8 @@ export const isSmall = process.env['SMALL_RUNS'] !== undefined
 /** The seed of this test run. The runner chooses and prints it. */
 export const seed = Number(process.env['SEED'] ?? 1)
 
-/** Add 1 with each change that lands. The gate's seed is fixed, so only this number moves its samples to the next items. */
-export const sampleNumber = 9
+/** The gate's seed is fixed, so only this number moves its samples. The runner derives it from the commit, and prints it. */
+export const sampleNumber = Number(process.env['SAMPLE'] ?? 0)
 
 /** `WHOLE_LISTS=1` runs every item of each list, without the night's other work. */
 export const runsWholeLists = isNight || Boolean(process.env['WHOLE_LISTS'])

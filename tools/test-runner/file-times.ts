@@ -31,8 +31,13 @@ function rowsOf(files: readonly FileTime[]): readonly string[] {
     .map(({ file, milliseconds, lasted }) => `${column(milliseconds)} of ${column(lasted)}  ${file}`)
 }
 
-/** What `--times` prints: processor time and duration of every file. */
-export const timesOfAll = (files: readonly FileTime[]): string =>
-  [`${numbered(files.length, 'file')} used ${timeOf(files)} of processor time:`, ...rowsOf(files), ''].join(
-    '\n',
-  )
+/** The processor time of all files together, then the processor time and the duration of the slowest ones. */
+export function formatTimes(files: readonly FileTime[], maxFiles = Infinity): string {
+  const slowest = files.length > maxFiles ? `; the ${maxFiles} slowest` : ''
+  const heading = `${numbered(files.length, 'file')} used ${timeOf(files)} of processor time${slowest}:`
+  return [heading, ...rowsOf(files).slice(0, maxFiles), ''].join('\n')
+}
+
+/** The lines that {@link parseFileTimes} reads. */
+export const encodeFileTimes = (files: readonly FileTime[]): string =>
+  files.map(({ file, milliseconds, lasted }) => `${milliseconds}\t${file}\t${lasted}\n`).join('')

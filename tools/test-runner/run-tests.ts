@@ -6,17 +6,17 @@
  * `--background` runs only those that are marked with both `computes` and `large`, and `--foreground` only the others.
  * `--all-installed` implies `--gate`, and fails the run if a test was skipped for a missing package.
  * `--gate` adds the large runs of the quick tests. Named files always have them.
- * `--times` lists the processor time of all files.
+ * `--times` lists the processor time of all files. `--save-times=FILE` appends it to a file, for `print-slowest.ts`.
  * `NAME=VALUE` sets a variable, which npm's shell on Windows can't. Other arguments go to ava.
  */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { numbered } from '../../src/base/text/format-numbers.js'
 import { exitForBuild } from '../build/compile-changed.js'
 import { root } from '../checkout.js'
-import { chooseSeed } from './choose-seed.js'
-import { timesOfAll } from './file-times.js'
+import { chooseSample, chooseSeed } from './choose-seed.js'
+import { encodeFileTimes, formatTimes } from './file-times.js'
 import { runAva, lazyMaps } from './run-ava.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf, type TestSet } from './test-files.js'
 import { summarize, TestProgress } from './test-progress.js'
@@ -34,6 +34,9 @@ const flags = [
 ] as const
 const has = (flag: (typeof flags)[number]): boolean => process.argv.includes(flag)
 
+const saveTimes = '--save-times='
+const timesFile = process.argv.find((each) => each.startsWith(saveTimes))?.slice(saveTimes.length)
+
 const slowerSets: Readonly<Record<TestSet, readonly TestSet[]>> = {
   quick: ['long', 'night'],
   long: ['night'],
@@ -42,6 +45,7 @@ const slowerSets: Readonly<Record<TestSet, readonly TestSet[]>> = {
 
 async function runTests(given: readonly string[]): Promise<boolean> {
   const seed = chooseSeed(process.env['SEED'])
+  const sample = chooseSample(process.env['SAMPLE'])
   const set = has('--night') ? 'night' : has('--long') ? 'long' : 'quick'
   const tests = listTests()
   const { named, compiled } = selectTests(given, tests)
@@ -66,8 +70,9 @@ async function runTests(given: readonly string[]): Promise<boolean> {
     ...(set === 'night' ? { NIGHT: '1' } : {}),
     SMALL_RUNS: isSmall ? '1' : undefined,
     SEED: String(seed),
+    SAMPLE: String(sample),
   }
-  console.log(`SEED=${seed}`)
+  console.log(`SEED=${seed} SAMPLE=${sample}`)
   const started = Date.now()
   const progress = new TestProgress(process.stdout, () => Date.now() - started)
   const { code, times } = await runAva({ files, sharesProcesses: set !== 'night', args, env }, (result) =>
@@ -75,14 +80,20 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   )
   progress.end()
 
-  if (has('--times')) process.stdout.write(timesOfAll(times))
+  if (has('--times')) process.stdout.write(formatTimes(times))
+  if (timesFile !== undefined) appendFileSync(timesFile, encodeFileTimes(times))
   if (files.length < inSet.length)
     console.log(`${numbered(inSet.length - files.length, 'more file')} in npm test -- --gate`)
   for (const slower of isSelected ? [] : slowerSets[set]) {
     const { length } = tests.filter((path) => setOf(path) === slower)
     console.log(`${numbered(length, 'more file')} in npm run test:${slower}`)
   }
-  const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: has('--all-installed') })
+  const { text, isGreen } = summarize(progress, {
+    code,
+    seed,
+    sample,
+    needsAllPackages: has('--all-installed'),
+  })
   process.stdout.write(text)
   return isGreen
 }
@@ -101,6 +112,6 @@ const given: string[] = []
 for (const argument of process.argv.slice(2)) {
   const [, name, value] = /^([A-Z_]+)=(.*)$/.exec(argument) ?? []
   if (name !== undefined) process.env[name] = value
-  else if (!flags.some((flag) => flag === argument)) given.push(argument)
+  else if (!flags.some((flag) => flag === argument) && !argument.startsWith(saveTimes)) given.push(argument)
 }
 process.exitCode = (await runTests(given).catch(exitForBuild)) ? 0 : 1

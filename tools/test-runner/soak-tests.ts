@@ -7,6 +7,7 @@ import { numbered } from '../../src/base/text/format-numbers.js'
 import { exitForBuild } from '../build/compile-changed.js'
 import { listFiles } from '../build/source-digests.js'
 import { root } from '../checkout.js'
+import { chooseSample } from './choose-seed.js'
 import { runAva, lazyMaps } from './run-ava.js'
 import { findSeededTests } from './seeded-tests.js'
 import { evenParts } from './shared-processes.js'
@@ -20,6 +21,7 @@ const usage = `npm run task soak -- [--minutes N] [--seeds N] [FILE…]
 
 const filesPerBatch = 12
 const maxWorkers = 8
+const sample = chooseSample(process.env['SAMPLE'])
 
 interface Options {
   readonly minutes: number
@@ -58,7 +60,10 @@ async function soak(options: Options): Promise<boolean> {
   progress.end()
   for (const [path, tally] of tallies) console.log(`${path}: ${formatTally(tally)}`)
   const { passed, failed, skipped } = progress
-  if (failed > 0) console.log('SEED=N npm test -- FILE repeats a failure. Keep it as an example in its test.')
+  if (failed > 0)
+    console.log(
+      `SEED=N SAMPLE=${sample} npm test -- FILE repeats a failure. Keep it as an example in its test.`,
+    )
   console.log(`${passed} passed, ${failed} failed, ${skipped.length} skipped`)
   return failed === 0 && passed > 0
 }
@@ -90,7 +95,7 @@ async function runJob({ seed, batch }: Job, progress: TestProgress): Promise<Rea
       files: batch,
       sharesProcesses: true,
       args: ['--timeout=20m', '--concurrency=1', lazyMaps],
-      env: { SEED: String(seed), SMALL_RUNS: undefined },
+      env: { SEED: String(seed), SAMPLE: String(sample), SMALL_RUNS: undefined },
     },
     (result) => (result.outcome === 'failed' ? fail(result.title) : progress.add(result)),
   )

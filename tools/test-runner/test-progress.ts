@@ -66,13 +66,14 @@ interface RunEnd {
   /** ava's exit code; null after a signal. */
   readonly code: number | null
   readonly seed: number
+  readonly sample: number
   readonly needsAllPackages: boolean
 }
 
 /** The last lines of a run, and its verdict. A run in which no test passed is not green. */
 export function summarize(
   { passed, failed, skipped }: Pick<TestProgress, 'passed' | 'failed' | 'skipped'>,
-  { code, seed, needsAllPackages }: RunEnd,
+  { code, seed, sample, needsAllPackages }: RunEnd,
 ): { readonly text: string; readonly isGreen: boolean } {
   const reasons = [...countReasons(skipped)]
   const isRefused = (reason: string): boolean => needsAllPackages && failsGate(reason)
@@ -85,7 +86,7 @@ export function summarize(
       ([reason, count]) => `${count} ${isRefused(reason) ? 'must run, but did not' : 'skipped'}: ${reason}`,
     ),
     ...(passed === 0 && code === 0 ? ['No test ran.'] : []),
-    `SEED=${seed} repeats this run.`,
+    `SEED=${seed} SAMPLE=${sample} repeats this run.`,
     `${passed} passed, ${failures} failed, ${skipped.length - refused} skipped`,
   ]
   return { text: `${lines.join('\n')}\n`, isGreen }

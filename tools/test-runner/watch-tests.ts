@@ -9,7 +9,7 @@ import { duration, numbered } from '../../src/base/text/format-numbers.js'
 import { BuildError, compileChanged, exitForBuild } from '../build/compile-changed.js'
 import { changedPaths, type Digests, digestSources, listFolders } from '../build/source-digests.js'
 import { root } from '../checkout.js'
-import { chooseSeed } from './choose-seed.js'
+import { chooseSample, chooseSeed } from './choose-seed.js'
 import { parseImports, relatedTests } from './related-tests.js'
 import { type AvaResult, runAva } from './run-ava.js'
 import { outdatesStandby, type Standby, startStandby } from './standby.js'
@@ -23,7 +23,8 @@ const settleMs = 20
 process.chdir(root)
 const given = process.argv.slice(2)
 const seed = chooseSeed(process.env['SEED'])
-const env = { SEED: String(seed), NODE_COMPILE_CACHE: resolve('dist/.compile-cache') }
+const sample = chooseSample(process.env['SAMPLE'])
+const env = { SEED: String(seed), SAMPLE: String(sample), NODE_COMPILE_CACHE: resolve('dist/.compile-cache') }
 /** Node 20 reads the certificates at each start. Only long tests install packages. */
 const quickEnv = { ...env, NODE_EXTRA_CA_CERTS: undefined }
 let standby: Standby | undefined
@@ -64,7 +65,7 @@ async function runStage(paths: readonly string[], savedAt: number, signal: Abort
   const { code } = await runFiles(paths, signal, (result) => signal.aborted || progress.add(result))
   progress.end()
   if (signal.aborted) return false
-  const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: false })
+  const { text, isGreen } = summarize(progress, { code, seed, sample, needsAllPackages: false })
   const name = paths.length > 1 ? `${paths[0]} and ${numbered(paths.length - 1, 'more file')}` : paths[0]
   console.log(
     `${isGreen ? '✔' : '✘'} ${duration((Date.now() - savedAt) / 1000)}  ${name}: ${text.split('\n').at(-2)}`,
@@ -115,7 +116,7 @@ async function watchTests(): Promise<never> {
   let event = nextEvent()
   let sources = compileChanged(root)
   readImports(Object.keys(sources), sources)
-  console.log(`SEED=${seed}. Types are not checked here: npm run check does that.`)
+  console.log(`SEED=${seed} SAMPLE=${sample}. Types are not checked here: npm run check does that.`)
   let current = new AbortController()
   let running = given.length > 0 ? test(Date.now(), current.signal) : getReady()
   for (;;) {

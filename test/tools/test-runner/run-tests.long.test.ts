@@ -2,87 +2,13 @@
 // runner: alone
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
-import { join, resolve } from 'node:path'
+import { existsSync, realpathSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import anyTest, { type ExecutionContext } from 'ava'
-import { runNode } from '../../support/cli.js'
-import { temporaryFolder } from '../../support/folders.js'
-import { sampleNumber } from '../../support/runs.js'
 import { until } from '../../support/until.js'
+import { ava, checkoutWith, commit, env, imports, planted } from './planted-checkout.js'
 
 const test = anyTest.serial
-
-const copied = [
-  'package.json',
-  'tsconfig.json',
-  'ava.config.js',
-  '.c8rc.json',
-  'src/base/text',
-  ...['run.js', 'run-task.ts', 'tasks.ts', 'checkout.ts', 'build', 'test-runner'].map(
-    (name) => `tools/${name}`,
-  ),
-  ...[
-    'await-file',
-    'begin-file',
-    'file-time',
-    'yield-processor',
-    'seed-properties',
-    'runs',
-    'skips',
-    'take-turns',
-    'lazy-maps',
-  ].map((name) => `test/support/${name}.ts`),
-]
-
-const imports = `import * as fs from 'node:fs'
-import test from 'ava'
-import fc from 'fast-check'
-import { atNight, ifInstalled, inGate, rotate } from './support/skips.js'
-`
-const planted = 'test/planted.test.ts'
-const ava = 'node_modules/ava/entrypoints/cli.mjs'
-const env = {
-  ...process.env,
-  NIGHT: undefined,
-  SMALL_RUNS: undefined,
-  WHOLE_LISTS: undefined,
-  ZOOSPEC_BUILT: undefined,
-  ZOOSPEC_TEST_TIMES: undefined,
-}
-
-/** A checkout with one test file, in which nothing is built yet. */
-function checkoutWith(t: ExecutionContext, tests: string) {
-  t.timeout(300_000)
-  const cwd = temporaryFolder(t)
-  for (const name of copied) cpSync(name, join(cwd, name), { recursive: true })
-  symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'))
-  mkdirSync(join(cwd, '.git'))
-  // As many editors do, and with a time that doesn't give the change away.
-  const save = (name: string, text: string) => {
-    writeFileSync(join(cwd, '.saving'), text)
-    utimesSync(join(cwd, '.saving'), 1, 1)
-    renameSync(join(cwd, '.saving'), join(cwd, name))
-  }
-  save(planted, imports + tests)
-  const node = (args: string[], SEED?: string) => {
-    const { status, stdout, stderr } = runNode(args, { cwd, env: { ...env, SEED } })
-    return { status, text: stdout + stderr, read: (name: string) => readFileSync(join(cwd, name), 'utf8') }
-  }
-  const npmTest = (SEED: string | undefined, ...flags: string[]) =>
-    node(['tools/run.js', 'test', ...flags], SEED)
-  return { cwd, save, node, npmTest }
-}
 
 const plant = (t: ExecutionContext, tests: string) => checkoutWith(t, tests).npmTest
 
@@ -156,9 +82,11 @@ test('a step of the build runs only for a test that needs it, once for each chan
 test('files that share a process have their own names in failures and in times', (t) => {
   const failing = (name: string) =>
     `test('${name} 1', (t) => t.fail())\ntest.serial('${name} 2', () => { throw 7 })`
-  const { save, npmTest } = checkoutWith(t, failing('planted'))
+  const { save, node, npmTest } = checkoutWith(t, failing('planted'))
   save('test/other.test.ts', imports + failing('other'))
-  const { text } = npmTest('1', '--times')
+  const { text } = npmTest('1', '--times', '--save-times=times')
+  const slowest = node(['dist/tools/test-runner/print-slowest.js', 'times']).text
+  t.true(slowest.startsWith('2 files used') && text.includes(slowest), slowest)
   for (const name of ['planted', 'other'])
     for (const line of [
       `✘ test/${name}.test.ts › ${name} 1`,
@@ -240,7 +168,7 @@ test('the printed seed repeats a counterexample', (t) => {
   )
   const counterexample = (text: string) => /Counterexample: (.*)/.exec(text)![1]
   const first = run(undefined)
-  const seed = /^SEED=(\d+) repeats/m.exec(first.text)![1]!
+  const seed = /^SEED=(\d+) SAMPLE=\d+ repeats/m.exec(first.text)![1]!
   t.is(first.status, 1)
   t.is(seed, '1', 'the seed of a plain run is fixed')
   t.is(counterexample(run(seed).text), counterexample(first.text))
@@ -259,20 +187,20 @@ ifInstalled(false, 'zookeeper', test)('with Apache', (t) => t.fail())
 for (const [declare, name] of rotate(test, ['a', 'b', 'c'], 3))
   declare(name, (t) => t.notThrows(() => fs.appendFileSync('ran', name)))`,
   )
-  const { status, text } = run('4')
+  const { status, text } = run('4', 'SAMPLE=7')
   t.is(status, 0, text)
   t.true(
     text.endsWith(`2 skipped: not in this run's sample
 1 skipped: runs only in npm run test:night
 1 skipped: not installed: zookeeper; run .ci/install
-SEED=4 repeats this run.
+SEED=4 SAMPLE=7 repeats this run.
 1 passed, 0 failed, 4 skipped
 `),
     text,
   )
-  const gate = run('5', '--all-installed')
+  const gate = run('5', 'SAMPLE=7', '--all-installed')
   t.is(gate.status, 1)
-  t.is(gate.read('ran'), [4, 5].map((seed) => 'abc'[(seed + sampleNumber) % 3]).join(''))
+  t.is(gate.read('ran'), 'ca')
 })
 
 test('soak runs the seeded files with fresh seeds, and lists the failing seeds of each', (t) => {
@@ -296,4 +224,32 @@ test('soak runs the seeded files with fresh seeds, and lists the failing seeds o
   t.is(npmTest(seed, 'test/odd.test.ts').status, 1)
   t.is(soak('--minutes', '0.02', planted).status, 0)
   for (const args of [[], ['--minutes', 'ten'], ['--seeds', '1', 'src']]) t.is(soak(...args).status, 2)
+})
+
+test('the sample follows the content of the commit, and without git that of the sources', (t) => {
+  const { cwd, save, node, npmTest } = checkoutWith(
+    t,
+    `import { sampleNumber } from './support/runs.js'
+test('sample', (t) => t.notThrows(() => fs.writeFileSync('sample.log', String(sampleNumber))))`,
+  )
+  const sample = (): string => {
+    const { text, read } = npmTest('1', planted)
+    t.true(text.includes(`SEED=1 SAMPLE=${read('sample.log')} repeats`), text)
+    return read('sample.log')
+  }
+  const printed = (): string => node(['dist/tools/test-runner/print-sample.js']).text.trim()
+  rmSync(join(cwd, '.git'), { recursive: true })
+  const ofArchive = sample()
+  t.is(printed(), ofArchive)
+  save('README.md', 'A rule.')
+  t.not(printed(), ofArchive)
+
+  commit(cwd)
+  const ofCommit = sample()
+  commit(cwd, '--amend', '-m', 'Another reason.')
+  save('README.md', 'Another rule.')
+  rmSync(join(cwd, 'sample.log'))
+  t.is(node([ava, planted]).read('sample.log'), ofCommit)
+  commit(cwd)
+  t.not(printed(), ofCommit)
 })

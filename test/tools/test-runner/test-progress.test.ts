@@ -1,7 +1,7 @@
 /** The output of `npm test`: failures, a count of passed tests, and the times of files. */
 // runner: computes
 import test from 'ava'
-import { parseFileTimes, timesOfAll } from '../../../tools/test-runner/file-times.js'
+import { parseFileTimes, formatTimes } from '../../../tools/test-runner/file-times.js'
 import { AvaOutput } from '../../../tools/test-runner/ava-output.js'
 import { summarize, TestProgress } from '../../../tools/test-runner/test-progress.js'
 
@@ -48,7 +48,7 @@ test('on a terminal: a line that is written over, and taken away before anything
 test('--times lists every file, the slowest first', (t) => {
   const files = parseFileTimes('1000\ttest/a.test.ts\t2000\n12000\ttest/b.test.ts\t13000\n')
   t.is(
-    timesOfAll(files),
+    formatTimes(files),
     `2 files used 13 s of processor time:
       12 s of       13 s  test/b.test.ts
      1.0 s of      2.0 s  test/a.test.ts
@@ -56,7 +56,15 @@ test('--times lists every file, the slowest first', (t) => {
   )
 })
 
-const green = { code: 0, seed: 7, needsAllPackages: false }
+test('the gate lists only its slowest files, and the time of all', (t) => {
+  const files = parseFileTimes('1000\ttest/a.test.ts\t2000\n12000\ttest/b.test.ts\t13000\n')
+  t.is(
+    formatTimes(files, 1),
+    '2 files used 13 s of processor time; the 1 slowest:\n      12 s of       13 s  test/b.test.ts\n',
+  )
+})
+
+const green = { code: 0, seed: 7, sample: 3, needsAllPackages: false }
 const skipped = ['a [not installed: zookeeper]', 'b [x] c [too dark]', 'd [too dark]', 'e']
 
 test('the last lines count skipped tests by reason, and name the seed', (t) => {
@@ -65,7 +73,7 @@ test('the last lines count skipped tests by reason, and name the seed', (t) => {
     text: `2 skipped: too dark
 1 skipped: not installed: zookeeper
 1 skipped: no reason is given; use test/support/skips.ts
-SEED=7 repeats this run.
+SEED=7 SAMPLE=3 repeats this run.
 5 passed, 0 failed, 4 skipped
 `,
   })
