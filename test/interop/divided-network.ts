@@ -1,11 +1,25 @@
 /** A network between two groups of servers that can lose packets and can be cut. Within a group, servers are connected directly. */
 import type { Member } from '../../src/base/io/ensemble-processes.js'
-import { cutNotifications, cutPackets, type ElectionChunk } from '../../src/conform/io/peer-chunks.js'
+import {
+  type Chunk,
+  cutNotifications,
+  cutPackets,
+  type ElectionChunk,
+} from '../../src/conform/io/peer-chunks.js'
 import { PeerProxies } from '../../src/conform/io/peer-proxies.js'
 import type { QuorumPacket } from '../../src/core/wire/peer/quorum-packet.js'
 
 export class DividedNetwork {
-  private readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), replyTimeout: 3000 })
+  /** May overwrite the bytes of each packet between the groups. */
+  edit?: (packet: Chunk<QuorumPacket>) => void
+  private readonly quorum = new PeerProxies<QuorumPacket>({
+    cut: () => (bytes) => {
+      const cut = cutPackets()(bytes)
+      for (const packet of cut.chunks) this.edit?.(packet)
+      return cut
+    },
+    replyTimeout: 3000,
+  })
   private readonly election: PeerProxies<ElectionChunk> = new PeerProxies<ElectionChunk>({
     cut: (from, to, isCaller) =>
       cutNotifications(isCaller ? { host: '127.0.0.1', port: this.election.portOf(to, from)! } : undefined),
