@@ -65,7 +65,7 @@ export function serve(releases: Releases, world: ReplicasWorld, call: Call, rout
   const effects = findResults(world, tree, call, evaluation)
   if (err !== ErrorCode.Ok && effects.length === 0) return served
   const types = findNewTypes(deciding, request)
-  if (types.length === 0) refuseUpdates(request.op, effects)
+  if (types.length === 0) requireExistingTypes(request.op, effects)
   return { ...served, ...commit(releases, served.world, decider, { types, effects }) }
 }
 
@@ -140,12 +140,14 @@ function findResults(
   return evaluation.tree === tree ? [] : findEffects(tree, evaluation, at)
 }
 
-function refuseUpdates(op: string, effects: readonly Effect[]): void {
-  const update = effects.find((effect) => effect.type === 'UPDATE')
-  if (update !== undefined)
-    throw new Error(
-      `no existing transaction changes ${Object.keys(update.fields).join(', ')} of ${update.path} as ${op} does; remove transaction: 'existing'`,
-    )
+/** FILES-21: several transactions are logged as a multi, which has no `setACL`. */
+function requireExistingTypes(op: string, effects: readonly Effect[]): void {
+  const refuse = (change: string) =>
+    new Error(`no existing transaction changes ${change} as ${op} does; remove transaction: 'existing'`)
+  for (const effect of effects) {
+    if (effect.type === 'UPDATE') throw refuse(`${Object.keys(effect.fields).join(', ')} of ${effect.path}`)
+    if (effect.type === 'SET_ACL' && effects.length > 1) throw refuse(`the ACL of ${effect.path} and more`)
+  }
 }
 
 /** @param plain the transaction with the spec's fields */

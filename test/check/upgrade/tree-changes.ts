@@ -5,7 +5,7 @@ import { replaySetAcl, replaySetData, update } from '../../../spec/files/replay-
 import { named } from '../../../spec/notation/named.js'
 import { changed } from '../../../spec/tree/znode-map.js'
 import { chain, logAs, newRequest, provide, type Variant } from '../../../spec/variants/index.js'
-import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
 
 const { does } = named<RecoveryContext, RecoveryEvent>()
 
@@ -70,6 +70,20 @@ export const changes = {
   removedWrite: change({ from: change({ requests: { clear } }) }),
   newOwner: change({ requests: { keep } }),
   plainOwner: change({ requests: { keep: { ...keep, transaction: 'existing' } } }),
+  plainReset: change({
+    requests: {
+      reset: newRequest({
+        kind: 'write',
+        transaction: 'existing',
+        samples: [{}],
+        evaluate(tree, _, { run }) {
+          const cleared = run(tree, { op: 'setData', path: '/a', data: null, version: -1 })
+          const opened = run(cleared.tree, { op: 'setACL', path: '/a', acl: openAcl, version: -1 })
+          return { ...opened, changes: cleared.changes }
+        },
+      }),
+    },
+  }),
   failsHalfway: change({
     requests: {
       clear: newRequest({
