@@ -167,10 +167,12 @@ export class StoredLists {
       if (file !== undefined) this.written.set(name, formatListFile(file))
       return file
     })
-    // A file without a history identifies its `zoo.cfg` by the server's own address, which a wildcard is not.
+    // A file of an earlier version has no history of lists, only this server's line. If `zoo.cfg` has the same line, it counts as
+    // a list that the server had before. A wildcard address is the same on every machine, so it proves nothing.
     const isOwn = (active ?? pending)?.owner === this.owner && !isEverywhere(own.quorum[0]!.host)
     const earlier = isOwn && reconfigEnabled ? [listed] : []
-    // The owner stays that of the first `zoo.cfg`, which a new container generates again.
+    // A list with a version comes from a `reconfig`, which may have respelt this server's line. A new container generates the first
+    // `zoo.cfg` again, so the file keeps the line by which that one is recognized.
     if (versionOf(listed) > 0n) this.owner = active?.owner ?? this.owner
     const isCopy = active?.history !== undefined && versionOf(listed) <= versionOf(active.list)
     return {

@@ -86,10 +86,13 @@ const commonChoices: Choices = {
 const restart = Object.keys({ ...ownChoices, ...timeoutChoices })
 const member = [...restart, ...Object.keys(folderChoices)]
 
-/** The keys that a schedule can set at a restart, for one member, and for all. The last have groups and weights too. */
+/** The keys of `zoo.cfg` that a schedule file may set, by their place in it. */
 export const drawnKeys = {
+  /** In a member's restart. */
   restart,
+  /** In the first settings of one member. */
   member,
+  /** In the settings of all members, which may also have `group.N` and `weight.N`. */
   all: [...member, ...Object.keys({ ...limitChoices, ...commonChoices })],
 }
 
