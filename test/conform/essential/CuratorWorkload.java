@@ -13,7 +13,7 @@ public final class CuratorWorkload {
   final ExecutorService threads = Executors.newCachedThreadPool();
   final Queue<Closeable> recipes = new ConcurrentLinkedQueue<>();
   private final Queue<Closeable> clients = new ConcurrentLinkedQueue<>();
-  private final long deadline;
+  private final long timeout;
 
   public static void main(String[] args) throws Exception {
     System.setProperty("zookeeper.sasl.client", "false");
@@ -32,7 +32,7 @@ public final class CuratorWorkload {
   }
 
   private CuratorWorkload(List<String> fields) {
-    deadline = now() + Long.parseLong(fields.get(0));
+    timeout = Long.parseLong(fields.get(0));
     port = fields.get(1);
     relays = new ConcurrentLinkedQueue<>(fields.subList(2, fields.size()));
   }
@@ -60,9 +60,13 @@ public final class CuratorWorkload {
         body.run(part);
       })));
     });
+    var waiting = new ArrayList<>(running);
+    for (long lastEnd = now(); !waiting.isEmpty() && now() - lastEnd < timeout; Thread.sleep(50)) {
+      if (waiting.removeIf(each -> each.end.isDone())) lastEnd = now();
+    }
     for (var each : running) {
       try {
-        each.end.get(deadline - now(), TimeUnit.MILLISECONDS);
+        each.end.get(0, TimeUnit.MILLISECONDS);
       } catch (TimeoutException late) {
         report(each.name, each.part.pending);
       } catch (ExecutionException failure) {

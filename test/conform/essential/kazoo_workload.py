@@ -3,7 +3,7 @@ import logging
 import os
 import time
 import uuid
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 
 from kazoo.client import KazooClient
@@ -85,7 +85,9 @@ milliseconds, port, *relays = input().split()
 threads = ThreadPoolExecutor(200)
 shared_clients = [threads.submit(connect, port) for _ in range(2)]
 parts = [Part(name, body) for name, body in PARTS.items()]
-wait([part.end for part in parts], int(milliseconds) / 1000)
+waiting = {part.end for part in parts}
+while ended := wait(waiting, int(milliseconds) / 1000, FIRST_COMPLETED).done:
+    waiting -= ended
 for part in parts:
     if not part.end.done():
         say("broken", part.name, part.pending)

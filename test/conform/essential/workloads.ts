@@ -1,7 +1,7 @@
 /**
  * Runs the recipes and caches of Curator and kazoo on a server, and says which of them break.
  *
- * A workload reads one line for each run: its time in milliseconds, the server's port, and the ports of relays to it.
+ * A workload reads one line for each run: its timeout in milliseconds, the server's port, and the ports of relays to it.
  * It prints lines of fields, separated by tabs: `cut PORT` and `mend PORT` for a relay, `broken PART WHY`, and `done`.
  * If it has cleaned up and can run again, it then prints `idle`. Otherwise it exits.
  */
@@ -35,10 +35,13 @@ export const workloadSettings = {
 export const canRunWorkloads = curatorCommand !== undefined && python !== undefined
 
 const sources = join(root, 'test/conform/essential')
-/** A part that hasn't ended after this many milliseconds is broken. */
-const partTime = 25_000
-/** For starting and cleaning up. */
-const extraTime = 10_000
+/**
+ * When no part has ended for this many milliseconds, the remaining ones are broken. A limit on the whole run would also count the
+ * time that a cold JVM needs on a busy machine.
+ */
+const partTimeout = 25_000
+/** For a workload that hangs, and reports nothing. */
+const processTimeout = 600_000
 /** Each part with an outage takes one. */
 const relayCount = 10
 
@@ -103,9 +106,9 @@ class WorkloadProcess {
   async run(port: number): Promise<readonly BrokenPart[]> {
     this.isIdle = false
     const relays = await Promise.all(Array.from({ length: relayCount }, () => Relay.to(port)))
-    const timer = setTimeout(() => void this.stop(), partTime + extraTime)
+    const timer = setTimeout(() => void this.stop(), processTimeout)
     try {
-      this.child.stdin.write(`${[partTime, port, ...relays.map((each) => each.port)].join(' ')}\n`)
+      this.child.stdin.write(`${[partTimeout, port, ...relays.map((each) => each.port)].join(' ')}\n`)
       const broken = await this.follow(relays)
       this.isIdle = (await this.lines.next()).value === 'idle'
       if (!this.isIdle) await this.stop()
