@@ -43,6 +43,16 @@ export function planReplicas(
   ]
 }
 
+/** Why these runs are too short for a verdict; undefined if they are not. */
+export function findShortRun({ from, machines }: Variant, runs: readonly ModelRequest[]): string | undefined {
+  const isDecidedAnew = findDifferingKeys(from?.machines, machines).some((id) =>
+    decidingMachines.includes(id),
+  )
+  return isDecidedAnew && runs.some(({ bounds }) => Number(bounds['requests']) < 2)
+    ? "one request can't show how a version treats the other's write; use --requests 2"
+    : undefined
+}
+
 /** The requests that only the first version has. */
 export const findOwnRequests = (own: Variant | undefined, other: Variant | undefined): readonly string[] =>
   Object.keys(own?.requests ?? {}).filter((op) => other?.requests?.[op] === undefined)

@@ -15,6 +15,7 @@ import { readMerged } from '../part/merged-report.js'
 import { UsageError } from '../usage.js'
 import type { CheckFlags } from './check-syntax.js'
 import {
+  besideReplicas,
   changesNothing,
   givenVariant,
   modelRequests,
@@ -71,7 +72,7 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
   const asked =
     replicas.length > 0 && changesNothing(variant!)
       ? [newServersAlone(replicas[0]!, flags, models)]
-      : modelRequests(flags, models, variant)
+      : modelRequests(replicas.length > 0 ? besideReplicas(flags, variant!) : flags, models, variant)
   const requests = variant === undefined ? smallestFirst(asked) : finalPassLast(asked, models)
   const earlier = flags.after === undefined ? undefined : earlierWalks(flags.after)
   if (flags.proof && !hasComparedModel(requests))

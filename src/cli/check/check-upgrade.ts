@@ -18,7 +18,7 @@ import { changedMachines, ownChecks } from '../../check/model/model-options.js'
 import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
-import { findOwnRequests, replicasOption } from '../../check/upgrade/replicated-parts.js'
+import { findOwnRequests, findShortRun, replicasOption } from '../../check/upgrade/replicated-parts.js'
 import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
 import { findUnmixedMachines, findUnreachedTransitions } from '../../check/upgrade/unmixed-parts.js'
 import {
@@ -154,7 +154,7 @@ export async function checkUpgrade(
 
   async function decide(): Promise<CheckedUpgrade> {
     const { result } = decisive
-    const findUnmixed = () => unmixed ?? findUnreached().unmixed
+    const findUnmixed = () => unmixed ?? findShortRun(variant, replicas) ?? findUnreached().unmixed
     if (decisive === repaired) {
       const [missing, alone] = [findUnmixed(), `with old servers alone, ${formatHarm(repaired)}`]
       const says = `upgrade in any order, but compare the trees afterwards: ${alone}`

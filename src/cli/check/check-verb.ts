@@ -115,6 +115,8 @@ async function checkPlan(
     const mixed = await checkUpgrade(on, plan, shown, output, signal)
     return { checked, missing, ...mixed, code: exitCodeOf([mixed.verdict]) }
   }
+  if (plan.upgrade)
+    output.aside.write('no upgrade was checked: the variant must first hold without old servers\n')
   return { checked, code: code === 0 ? proofCodeOf(plan, checked, output) : code, missing, verdict }
 }
 

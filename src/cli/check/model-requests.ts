@@ -136,6 +136,12 @@ export function replicasRequests(
   return planReplicas(variant, file!, requests === undefined ? undefined : Number(requests))
 }
 
+/** The flags for a variant's own models. `recovery` has no bound `requests`, so that flag concerns only `replicas`. */
+export function besideReplicas(flags: ModelFlags, variant: Variant): ModelFlags {
+  if (changedMachines(variant).some((id) => id !== 'recovery')) return flags
+  return { ...flags, given: new Map([...flags.given].filter(([name]) => name !== 'requests')) }
+}
+
 /** The run within the bounds, for a variant that only `replicas` checks. Throws a {@link UsageError} for another model's flag. */
 export function newServersAlone(
   request: ModelRequest,

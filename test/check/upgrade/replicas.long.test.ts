@@ -31,6 +31,7 @@ const advised = [
   ['refusedWrite', 0, /any order.*; old servers refuse clear$/],
   ['plainWrite', 1, /clients last.*they must stop before a rollback/],
   ['removedWrite', 1, /stop all servers.*without its old log$/],
+  ['quotasLackAcl', 1, /stop all servers: .* of \/zookeeper\/quota.*without its old log$/],
   ['misspeltType', 3, /not known: no run of this check has a transaction setData2/],
 ] as const
 

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { recoveryMachine } from '../../../spec/files/recovery-machine.js'
 import { findDifference } from '../../../spec/files/recovery-invariants.js'
-import { nextPlace } from '../../../spec/files/replicas/replicas-world.js'
+import { nextPlace, purge } from '../../../spec/files/replicas/replicas-world.js'
 import { authenticate, serve } from '../../../spec/files/replicas/serve-replicated.js'
 import { named } from '../../../spec/notation/named.js'
 import { provide, type Variant } from '../../../spec/variants/index.js'
@@ -14,6 +14,7 @@ import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { buildReleases } from '../../../src/check/systems/replicas/releases.js'
 import { replicas } from '../../../src/check/systems/replicas/replicas-system.js'
 import { Workload } from '../../../src/check/systems/replicas/workload.js'
+import { findShortRun, planReplicas } from '../../../src/check/upgrade/replicated-parts.js'
 import type { Rollout } from '../../../src/check/upgrade/rollout.js'
 import { temporaryFile } from '../../support/folders.js'
 import { changes } from './tree-changes.js'
@@ -25,8 +26,10 @@ async function explore(variant: Variant, upgrade: Rollout, scene = usual, more =
   const bounds = { requests: 1, upgrade, ...more }
   const model = replicas(bounds, variant)
   const [first] = model.initial()
-  const setUp = model.actions(first!).find((each) => 'scene' in each && each.scene.startsWith(scene))!
-  const space = modelSpace({ ...model, initial: () => [model.next(first!, setUp)] })
+  const offered = model.actions(first!).filter((each) => 'scene' in each)
+  const name = offered.find((each) => each.scene.startsWith(scene))!.scene
+  const setUps = offered.filter((each) => each.scene === name)
+  const space = modelSpace({ ...model, initial: () => setUps.map((each) => model.next(first!, each)) })
   const { violations } = await check(space, { request: { model: 'replicas', bounds } })
   return violations[0] ? `${violations[0].violation.rule} ${violations[0].violation.found}` : 'holds'
 }
@@ -54,6 +57,8 @@ const cases: readonly (readonly [keyof typeof changes, Rollout, RegExp, string?,
   ['failsHalfway', 'new', /^SERVICE-21 clear fails with BadVersion/],
   ['aclSetsMzxid', 'new', holds],
   ['aclSetsMzxid', 'offline', /^SERVICE-25 mzxid of \/a/],
+  ['quotasLackAcl', 'offline', /^SERVICE-25 .* of \/zookeeper\/quota/, '/a has a soft quota'],
+  ['quotasLackAcl', 'offline-purged', holds, '/a has a soft quota'],
   ['countsVersions', true, holds, empty, { requests: 2 }],
   ['countsVersions', 'new', /^SERVICE-25 version of \/a/, empty, { requests: 2, fuzzy: true }],
   ['keptField', true, holds],
@@ -94,7 +99,7 @@ test("FILES-21: each write's transaction gives a follower the tree that the lead
   const workload = new Workload(releases, changes.newOwner)
   const types = new Set<string>()
   for (const scene of workload.scenes.keys()) {
-    const world = workload.setUp(scene, 'new')
+    const world = purge(workload.setUp(scene, 'new'))
     const { memory } = world.servers[0]!
     for (const [text, call] of workload.callsIn(scene, world)) {
       const { request, session: sessionId } = call
@@ -107,6 +112,21 @@ test("FILES-21: each write's transaction gives a follower the tree that the lead
     }
   }
   t.deepEqual([...types].sort(), ['CREATE', 'DELETE', 'SET_ACL', 'SET_DATA', 'UPDATE'])
+})
+
+test('a difference in the preparation of a scene does not count as mixed', (t) => {
+  const model = replicas({ upgrade: 'new' }, changes.typedQuotas)
+  const [first] = model.initial()
+  for (const setUp of model.actions(first!)) model.next(first!, setUp)
+  t.false(model.coverage!.mixed.get('a transaction quota'))
+})
+
+test('one request is too few for a change of decisions', (t) => {
+  const isShort = (variant: Variant, requests: number) =>
+    findShortRun(variant, planReplicas(variant, 'change.ts', requests)) !== undefined
+  t.true(isShort(changes.emptyAclLocks, 1))
+  t.false(isShort(changes.emptyAclLocks, 2))
+  t.false(isShort(changes.newWrite, 1))
 })
 
 test('WIRE-41: an old follower refuses a new write, unless it forwards unknown requests', (t) => {

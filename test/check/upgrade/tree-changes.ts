@@ -1,7 +1,7 @@
 /** Changes of requests and transactions whose safe rollout is known, for the tests of the model `replicas`. */
 import { guards as aclGuards } from '../../../spec/acl/acl-machine.js'
 import type { RecoveryContext, RecoveryEvent } from '../../../spec/files/recovery-machine.js'
-import { replaySetAcl, replaySetData, update } from '../../../spec/files/replay-model.js'
+import { replayCreate, replaySetAcl, replaySetData, update } from '../../../spec/files/replay-model.js'
 import { named } from '../../../spec/notation/named.js'
 import { changed } from '../../../spec/tree/znode-map.js'
 import { chain, logAs, newRequest, provide, type Variant } from '../../../spec/variants/index.js'
@@ -101,6 +101,17 @@ export const changes = {
       },
     }),
   ),
+  /** Only the requests that prepare a scene create such znodes. */
+  quotasLackAcl: ofReplay(
+    provide({
+      actions: {
+        replayCreate: does<'CREATE'>((context, event) =>
+          replayCreate(context, event.path.startsWith('/zookeeper/') ? { ...event, acl: [] } : event),
+        ),
+      },
+    }),
+  ),
+  typedQuotas: change({ transactions: { quota: ({ path }) => String(path).endsWith('zookeeper_limits') } }),
   countsVersions: ofReplay(
     provide({
       actions: {

@@ -9,12 +9,17 @@ import type { ShownPart, ShownState } from '../../model/shown.js'
 import { formatError } from '../format-codes.js'
 import { formatTransaction } from '../recovery-system.js'
 
-export function describeSetUp(scene: string, { servers }: ReplicasWorld): StepDescription {
-  const { version, memory } = servers[0]!
+export function describeSetUp(
+  scene: string,
+  { servers }: ReplicasWorld,
+  isReplayed = false,
+): StepDescription {
+  const { version, memory } = servers[1]!
+  const replay = isReplayed ? '; server 1 restarts with the new version, and replays its whole log' : ''
   const paths = [...memory.tree.keys()].filter((path) => !emptyTree().has(path))
   return {
-    text: `two ${version} servers have ${paths.length === 0 ? scene : `${paths.join(', ')} (${scene})`}`,
-    rules: [],
+    text: `two ${version} servers have ${paths.length === 0 ? scene : `${paths.join(', ')} (${scene})`}${replay}`,
+    rules: isReplayed ? ['FILES-46'] : [],
   }
 }
 
@@ -68,7 +73,7 @@ export function showServers({ servers }: ReplicasWorld): ShownState {
     else
       for (const name of Object.keys(other))
         if (one[name] !== other[name])
-          differences.push(`${name} of ${path} is ${one[name]} and ${other[name]}`)
+          differences.push(`${name} of ${path} is ${one[name]} on server 1, but ${other[name]} on server 2`)
   }
   return differences.length === 0 ? shown : { ...shown, differences }
 }

@@ -4,7 +4,12 @@
  */
 import { knowsRequest, type Version } from '../../../../spec/files/replicas/release.js'
 import { replicasInvariants, type ReplicasStep } from '../../../../spec/files/replicas/replicas-invariants.js'
-import { type ReplicasWorld, type Restart, restart } from '../../../../spec/files/replicas/replicas-world.js'
+import {
+  purge,
+  type ReplicasWorld,
+  type Restart,
+  restart,
+} from '../../../../spec/files/replicas/replicas-world.js'
 import { type Call, isRead, type Route, serve } from '../../../../spec/files/replicas/serve-replicated.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
@@ -31,12 +36,15 @@ interface State {
 }
 
 type Action =
-  | { readonly kind: 'setUp'; readonly scene: string }
+  | { readonly kind: 'setUp'; readonly scene: string; readonly isReplayed?: true }
   | ({ readonly kind: 'request'; readonly call: string } & Route)
   | ({ readonly kind: 'restart' } & Restart)
 
 /** Each znode multiplies the fuzzy snapshots, so their runs have only this scene. */
 const smallScene = 'an empty tree'
+
+/** A scene has writes that no later request makes, such as those of a quota. So the new version replays them once. */
+const firstUpgrade: Restart = { server: 0, version: 'new', saved: 0 }
 
 export function replicas(
   { upgrade = true, ...given }: ModelRequest['bounds'],
@@ -47,7 +55,9 @@ export function replicas(
   const firstVersion = rollout === 'new' ? 'new' : 'old'
   const coverage = new Coverage()
   const releases = buildReleases(variant, coverage)
-  const workload = new Workload(releases, variant)
+  // One version alone prepares a scene, so a difference there has not been mixed, and must not count.
+  const workload = new Workload(buildReleases(variant, new Coverage()), variant)
+  const replaysScenes = !['old', 'new', 'offline-purged'].includes(String(rollout))
   const isNew = ({ request }: Call) => !knowsRequest(releases.old, request)
 
   /** The engine takes all steps of a state in a row. */
@@ -65,7 +75,10 @@ export function replicas(
   function offer(state: State, isSelective: boolean): readonly Action[] {
     if (state.broken.length > 0) return []
     if (state.scene === null)
-      return (fuzzy ? [smallScene] : [...workload.scenes.keys()]).map((scene) => ({ kind: 'setUp', scene }))
+      return (fuzzy ? [smallScene] : [...workload.scenes.keys()]).flatMap((scene): Action[] => [
+        { kind: 'setUp', scene },
+        ...(replaysScenes ? [{ kind: 'setUp', scene, isReplayed: true } as const] : []),
+      ])
     const world = worldOf(state)
     const restarts = listRestarts(rollout, world, state.isFinal, fuzzy)
       .filter((each) => each.saved >= purgedAt(state, each))
@@ -89,8 +102,14 @@ export function replicas(
     ]
   }
 
-  function advance(state: State, step: ReplicasStep): State {
-    const before = worldOf(state)
+  function setUp(state: State, scene: string, isReplayed = false): State {
+    const prepared = workload.setUp(scene, firstVersion)
+    const step = isReplayed ? restart(releases, prepared, firstUpgrade) : { world: prepared }
+    const after = advance({ ...state, scene }, step, prepared)
+    return after.broken.length > 0 ? after : { ...after, world: pack(purge(step.world), new Map()) }
+  }
+
+  function advance(state: State, step: ReplicasStep, before = worldOf(state)): State {
     const broken = replicasInvariants.flatMap(({ rule, name, broken }) => {
       const found = broken(step, before)
       return found === null ? [] : { rule, name, found }
@@ -114,12 +133,7 @@ export function replicas(
     actions: (state) => offer(state, true),
     allActions: (state) => offer(state, false),
     next(state, action) {
-      if (action.kind === 'setUp')
-        return {
-          ...state,
-          scene: action.scene,
-          world: pack(workload.setUp(action.scene, firstVersion), new Map()),
-        }
+      if (action.kind === 'setUp') return setUp(state, action.scene, action.isReplayed)
       if (action.kind === 'restart')
         return {
           ...advance(state, restart(releases, worldOf(state), action)),
@@ -134,7 +148,7 @@ export function replicas(
     invariants: replicasInvariants.map(brokenOf),
     mayEnd: () => true,
     tell(state, action, after) {
-      if (action.kind === 'setUp') return describeSetUp(action.scene, worldOf(after))
+      if (action.kind === 'setUp') return describeSetUp(action.scene, worldOf(after), action.isReplayed)
       if (action.kind === 'restart') return describeRestart(worldOf(state), action)
       const call = callsIn(state).get(action.call)!
       const isLocal = isRead(releases, call.request) || call.request.op === 'auth'

@@ -6,7 +6,6 @@ import type { Releases, Version } from '../../../../spec/files/replicas/release.
 import {
   findReapable,
   initialWorld,
-  purge,
   type ReplicasWorld,
 } from '../../../../spec/files/replicas/replicas-world.js'
 import { authenticate, type Call, serve } from '../../../../spec/files/replicas/serve-replicated.js'
@@ -66,14 +65,12 @@ export class Workload {
     }
   }
 
-  /** The scene's tree, as servers of one version have written it. */
+  /** The scene's tree and its log, as servers of one version have written them. */
   setUp(name: string, version: Version): ReplicasWorld {
     const { settings, identities, setup } = this.scenes.get(name)!
     const first = initialWorld(this.releases, version, { settings, identities, tree: emptyTree(), sessions })
     const route = { server: 0, leader: 0 }
-    return purge(
-      this.toCalls(setup).reduce((world, call) => serve(this.releases, world, call, route).world, first),
-    )
+    return this.toCalls(setup).reduce((world, call) => serve(this.releases, world, call, route).world, first)
   }
 
   /** The calls that a world can get, by their descriptions. */
