@@ -61,8 +61,8 @@ export const betweenServers: readonly Reason[] = [
   },
   {
     rules: [
-      ...['FILES-11', 'FILES-20', 'FILES-21', 'FILES-22', 'FILES-23', 'FILES-30', 'FILES-31'],
-      ...['FILES-32', 'FILES-41', 'FILES-43', 'FILES-44', 'FILES-45'],
+      ...['FILES-11', 'FILES-20', 'FILES-22', 'FILES-23', 'FILES-30', 'FILES-31'],
+      ...['FILES-32', 'FILES-41', 'FILES-44', 'FILES-45'],
       ...['FILES-12', 'FILES-47', 'FILES-48'],
       'FILES-50',
     ],

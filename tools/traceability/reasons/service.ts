@@ -64,11 +64,6 @@ export const ofService: readonly Reason[] = [
     because: 'the server follows 3.9, and the same cases cover 3.8',
   },
   {
-    rules: ['SERVICE-27'],
-    forms: ['machine'],
-    because: 'it concerns time, and the abstract service has no clock',
-  },
-  {
     rules: ['SESSION-56'],
     forms: ['machine'],
     because: 'it concerns pauses and full connections, which the models lack',
