@@ -11,6 +11,7 @@ import { InjectedFaults } from '../../src/simulate/ensemble/oracle/injected-faul
 import { Roles } from '../../src/simulate/ensemble/oracle/roles.js'
 import { isLeftOut } from '../../src/simulate/ensemble/simulated-member.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
+import { inGate } from '../support/skips.js'
 
 const tickTime = 500
 const timeOut = 3000
@@ -172,11 +173,14 @@ async function measureUnbounded(...faults: Fault[]): Promise<number> {
   return liveness!.outages.unboundedMs
 }
 
-test('BROADCAST-86: only a fault of the elected server’s links lifts the bound, and only while it lasts', async (t) => {
-  const thin = (sid: number): Fault => ({ type: 'thinLink', sid, direction: 'in', rate: 9000, for: 5500 })
-  t.is(await measureUnbounded(thin(3)), 5000)
-  t.is(await measureUnbounded(cut(1, 2)), 0)
-  t.is(await measureUnbounded({ type: 'hungDisk', sid: 3, files: 'all', for: 20_000 }), 0)
-  const interrupted = await measureUnbounded({ type: 'crash', sid: 3, kind: 'ordered', for: 20_000 })
-  t.true(interrupted > 0 && interrupted <= 12_000, `${interrupted}`)
-})
+inGate(test)(
+  'BROADCAST-86: only a fault of the elected server’s links lifts the bound, and only while it lasts',
+  async (t) => {
+    const thin = (sid: number): Fault => ({ type: 'thinLink', sid, direction: 'in', rate: 9000, for: 5500 })
+    t.is(await measureUnbounded(thin(3)), 5000)
+    t.is(await measureUnbounded(cut(1, 2)), 0)
+    t.is(await measureUnbounded({ type: 'hungDisk', sid: 3, files: 'all', for: 20_000 }), 0)
+    const interrupted = await measureUnbounded({ type: 'crash', sid: 3, kind: 'ordered', for: 20_000 })
+    t.true(interrupted > 0 && interrupted <= 12_000, `${interrupted}`)
+  },
+)

@@ -1,5 +1,5 @@
 /** The timeout of a session whose learner is lost. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { Client } from '../../src/client/recording-client.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'

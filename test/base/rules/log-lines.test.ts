@@ -256,7 +256,7 @@ function assertAnswered(t: ExecutionContext, args: readonly string[]): void {
   }
 }
 
-test('any text gets an answer', (t) => {
+inGate(test)('any text gets an answer', (t) => {
   const part = fc.oneof(fc.constantFrom(...hostileParts), fc.string({ unit: 'binary', maxLength: 3 }))
   const argument = fc.array(part, { maxLength: 6 }).map((parts) => parts.join(''))
   fc.assert(

@@ -1,4 +1,5 @@
 /** In a mix, an old server keeps only those fields of transactions and votes that its version knows. */
+// runner: large
 import test from 'ava'
 import { record } from '../../../spec/election/election-actions.js'
 import type { ElectionContext, ElectionEvent } from '../../../spec/election/election-types.js'

@@ -13,6 +13,7 @@ import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { findRoot } from '../../../src/base/io/read-rules.js'
 import { parseScenario, formatScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { firstDifference } from '../../support/scenario/run-scenario.js'
+import { inGate } from '../../support/skips.js'
 
 const folderOf = (subsystem: string) => join(findRoot(), 'spec', subsystem, 'scenarios')
 const isUpdate = process.argv.includes('--update') || process.env.UPDATE === '1'
@@ -71,24 +72,27 @@ test('a violated invariant is shown below its step', async (t) => {
   t.true(lines.some((line) => line.startsWith('  broken: BROADCAST-76: it serves ')))
 })
 
-test('BROADCAST-41: a committed write is lost if a learner that starts over reports its own currentEpoch', (t) => {
-  const ackEpoch = named<FollowerContext, FollowerEvent>().does((follower) =>
-    send(follower, follower.leader, {
-      type: 'ACKEPOCH',
-      currentEpoch: follower.disk.currentEpoch,
-      lastZxid: follower.startsOver ? 0 : follower.database.lastProcessed,
-    }),
-  )
-  const machines = { follower: provide({ actions: { ackEpoch } }) }
-  const variant = defineVariant({
-    id: 'own-epoch',
-    title: 'its own epoch',
-    forbidden: [],
-    bounds: {},
-    machines,
-  })
-  const file = 'empty-learner-is-ahead.txt'
-  const scenario = parseScenario(readFileSync(join(folderOf('ensemble'), file), 'utf8'))
-  const lines = runEnsembleScenario(scenario, file, variant).flat()
-  t.true(lines.some((line) => line.startsWith('  broken: BROADCAST-71: server 7 leads epoch 4 without')))
-})
+inGate(test)(
+  'BROADCAST-41: a committed write is lost if a learner that starts over reports its own currentEpoch',
+  (t) => {
+    const ackEpoch = named<FollowerContext, FollowerEvent>().does((follower) =>
+      send(follower, follower.leader, {
+        type: 'ACKEPOCH',
+        currentEpoch: follower.disk.currentEpoch,
+        lastZxid: follower.startsOver ? 0 : follower.database.lastProcessed,
+      }),
+    )
+    const machines = { follower: provide({ actions: { ackEpoch } }) }
+    const variant = defineVariant({
+      id: 'own-epoch',
+      title: 'its own epoch',
+      forbidden: [],
+      bounds: {},
+      machines,
+    })
+    const file = 'empty-learner-is-ahead.txt'
+    const scenario = parseScenario(readFileSync(join(folderOf('ensemble'), file), 'utf8'))
+    const lines = runEnsembleScenario(scenario, file, variant).flat()
+    t.true(lines.some((line) => line.startsWith('  broken: BROADCAST-71: server 7 leads epoch 4 without')))
+  },
+)

@@ -7,6 +7,7 @@ import { assign, initialTransition, setup, transition, type AnyStateMachine } fr
 import { compile, CompileError } from '../../../src/core/machine/compile.js'
 import { rulesOf, transitionWatch } from '../../../src/core/machine/structure.js'
 import { letters, pathOf, randomMachines, actionText } from '../../support/random-machines.js'
+import { inGate } from '../../support/skips.js'
 
 interface Context {
   flags: Record<string, boolean>
@@ -41,41 +42,44 @@ const inputs = fc.array(
   { minLength: 1, maxLength: 25 },
 )
 
-test("a compiled step equals xstate's transition: states and actions, in order, on random machines and walks", (t) => {
-  fc.assert(
-    fc.property(machines, inputs, (definition, walk) => {
-      const context: Context = { flags: {}, ran: [] }
-      const machine = machineSetup.createMachine({ ...definition, context } as Parameters<
-        typeof machineSetup.createMachine
-      >[0]) as AnyStateMachine
-      const compiled = compile(machine)
-      let [snapshot, first] = initialTransition(machine)
-      let state = compiled.start(context, { type: 'xstate.init' })
-      assert.deepEqual(context.ran, namesOf(first))
-      for (const { type, flags } of walk) {
-        context.flags = flags
-        context.ran = []
-        snapshot.context.flags = flags
-        if (compiled.isFinal(state)) {
-          assert.equal(compiled.can(state, context, { type }), false)
-          assert.equal(compiled.step(state, context, { type }), state)
-          return // A stopped actor ignores events; the pure transition wouldn't.
-        }
-        const could = compiled.can(state, context, { type })
-        assert.deepEqual(context.ran, [])
-        ;[snapshot, first] = transition(machine, snapshot, { type })
-        context.ran = []
-        state = compiled.step(state, context, { type })
-        assert.equal(compiled.stateName(state), pathOf(snapshot.value))
+inGate(test)(
+  "a compiled step equals xstate's transition: states and actions, in order, on random machines and walks",
+  (t) => {
+    fc.assert(
+      fc.property(machines, inputs, (definition, walk) => {
+        const context: Context = { flags: {}, ran: [] }
+        const machine = machineSetup.createMachine({ ...definition, context } as Parameters<
+          typeof machineSetup.createMachine
+        >[0]) as AnyStateMachine
+        const compiled = compile(machine)
+        let [snapshot, first] = initialTransition(machine)
+        let state = compiled.start(context, { type: 'xstate.init' })
         assert.deepEqual(context.ran, namesOf(first))
-        assert.equal(compiled.isFinal(state), snapshot.status === 'done')
-        if (context.ran.length > 0) assert.ok(could)
-      }
-    }),
-    { numRuns: 300 },
-  )
-  t.pass()
-})
+        for (const { type, flags } of walk) {
+          context.flags = flags
+          context.ran = []
+          snapshot.context.flags = flags
+          if (compiled.isFinal(state)) {
+            assert.equal(compiled.can(state, context, { type }), false)
+            assert.equal(compiled.step(state, context, { type }), state)
+            return // A stopped actor ignores events; the pure transition wouldn't.
+          }
+          const could = compiled.can(state, context, { type })
+          assert.deepEqual(context.ran, [])
+          ;[snapshot, first] = transition(machine, snapshot, { type })
+          context.ran = []
+          state = compiled.step(state, context, { type })
+          assert.equal(compiled.stateName(state), pathOf(snapshot.value))
+          assert.deepEqual(context.ran, namesOf(first))
+          assert.equal(compiled.isFinal(state), snapshot.status === 'done')
+          if (context.ran.length > 0) assert.ok(could)
+        }
+      }),
+      { numRuns: 300 },
+    )
+    t.pass()
+  },
+)
 
 const door = setup({
   types: {} as {

@@ -7,6 +7,7 @@ import { temporaryFolder } from '../../support/folders.js'
 import { logMessagesTo } from '../../support/loggers.js'
 import { Members } from '../../support/members.js'
 import { Secrets } from '../../support/secrets.js'
+import { inGate } from '../../support/skips.js'
 
 const demands = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map(
   (key) => `quorum.auth.${key}=true`,
@@ -59,14 +60,17 @@ async function keepOut(
   }
 }
 
-test('TLS-63: a server with an untrusted certificate is rejected, and all logs say why', async (t) => {
-  const secrets = new Secrets(temporaryFolder(t))
-  const strange = new Authority(temporaryFolder(t), 'stranger')
-  await keepOut(t, ['sslQuorum=true', ...secrets.tls()], ['sslQuorum=true', ...secrets.tls(strange)], {
-    theirs: /its certificate is not accepted/,
-    own: /it may refuse this server's certificate; its log has the reason/,
-  })
-})
+inGate(test)(
+  'TLS-63: a server with an untrusted certificate is rejected, and all logs say why',
+  async (t) => {
+    const secrets = new Secrets(temporaryFolder(t))
+    const strange = new Authority(temporaryFolder(t), 'stranger')
+    await keepOut(t, ['sslQuorum=true', ...secrets.tls()], ['sslQuorum=true', ...secrets.tls(strange)], {
+      theirs: /its certificate is not accepted/,
+      own: /it may refuse this server's certificate; its log has the reason/,
+    })
+  },
+)
 
 test('AUTHENTICATION-63: a server with a wrong password is kept out, and all logs say why', async (t) => {
   const secrets = new Secrets(temporaryFolder(t))

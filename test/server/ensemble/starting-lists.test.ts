@@ -16,6 +16,7 @@ import {
   type StartingLists,
 } from '../../../src/server/ensemble/starting-lists.js'
 import { list } from '../../support/member-lists.js'
+import { inGate } from '../../support/skips.js'
 
 type Lists = Partial<Record<'listedNext' | 'active' | 'pending' | 'logged', string | undefined>>
 interface Found extends Lists {
@@ -149,55 +150,64 @@ const maybe = (lines: fc.Arbitrary<string>, ...versions: string[]) =>
   fc.option(versioned(lines, ...versions), { nil: undefined, freq: 3 })
 const key = fc.constantFrom('set', 'removed', 'never')
 
-test('RECONFIGURATION-56: without an operator’s choice, no start forgets the votes of a reconfig', (t) => {
-  const lines = servers('1', '1', '1x', '1w', '1l')
-  const drawn = fc.record({
-    listed: versioned(lines, '0.0', '0.0', '1.0', '1.3', '1.4'),
-    active: maybe(lines, '0.0', '1.0', '1.2', '1.4'),
-    pending: maybe(lines, '1.1', '1.5'),
-    logged: maybe(lines, '1.1', '1.6'),
-    earlier: fc.array(lines, { maxLength: 3 }),
-    key,
-  })
-  const forgetsNothing = (found: FoundLists) => {
-    const decided = decideLists(found)
-    if (decided.row === 'contradicted') return true
-    const { active, pending = active } = decided
-    const counts = (list: EnsembleConfig, by: EnsembleConfig) =>
-      versionOf(by) > versionOf(list) || hasSameVotes(list, by)
-    const newest = versionOf(found.logged) > versionOf(found.pending) ? found.logged : found.pending
-    return (
-      (!isFromReconfig(found.active) || counts(found.active!, active)) &&
-      (versionOf(newest) <= versionOf(found.active) || counts(newest!, pending))
-    )
-  }
-  t.notThrows(() => fc.assert(fc.property(drawn.map(find), forgetsNothing), { numRuns: 5000 }))
-})
+inGate(test)(
+  'RECONFIGURATION-56: without an operator’s choice, no start forgets the votes of a reconfig',
+  (t) => {
+    const lines = servers('1', '1', '1x', '1w', '1l')
+    const drawn = fc.record({
+      listed: versioned(lines, '0.0', '0.0', '1.0', '1.3', '1.4'),
+      active: maybe(lines, '0.0', '1.0', '1.2', '1.4'),
+      pending: maybe(lines, '1.1', '1.5'),
+      logged: maybe(lines, '1.1', '1.6'),
+      earlier: fc.array(lines, { maxLength: 3 }),
+      key,
+    })
+    const forgetsNothing = (found: FoundLists) => {
+      const decided = decideLists(found)
+      if (decided.row === 'contradicted') return true
+      const { active, pending = active } = decided
+      const counts = (list: EnsembleConfig, by: EnsembleConfig) =>
+        versionOf(by) > versionOf(list) || hasSameVotes(list, by)
+      const newest = versionOf(found.logged) > versionOf(found.pending) ? found.logged : found.pending
+      return (
+        (!isFromReconfig(found.active) || counts(found.active!, active)) &&
+        (versionOf(newest) <= versionOf(found.active) || counts(newest!, pending))
+      )
+    }
+    t.notThrows(() => fc.assert(fc.property(drawn.map(find), forgetsNothing), { numRuns: 5000 }))
+  },
+)
 
-test('RECONFIGURATION-56: a copy of a folder or of version-2 never makes a server contact the original', (t) => {
-  const original = servers('1', '1w', '1l').filter((lines) => /2|4/.test(lines))
-  const first = fc.oneof(original, fc.constantFrom('1', '1w', '1l'))
-  const own = fc
-    .tuple(fc.constantFrom('1x', '1w', '1l'), fc.subarray(['2x', '4x']))
-    .map((parts) => parts.flat().join(' '))
-  const common = { listed: versioned(own, '0.0', '0.0', '1.0', '1.4', '2.0'), key }
-  const copied = (active: fc.Arbitrary<string | undefined>, earlier: fc.Arbitrary<string>) => ({
-    ...common,
-    active,
-    earlier: fc.array(earlier, { maxLength: 3 }),
-  })
-  const drawn = fc.oneof(
-    fc.record({
-      ...copied(versioned(original, '1.2', '1.4'), first),
-      pending: maybe(original, '1.5', '2.1'),
-      logged: maybe(original, '1.1', '2.6'),
-    }),
-    fc.record({ ...copied(maybe(own, '1.0', '1.2', '2.0'), own), logged: versioned(original, '1.2', '2.6') }),
-  )
-  const staysApart = (found: FoundLists) => {
-    const decided = decideLists(found)
-    const used = decided.row === 'contradicted' ? [] : [decided.active, decided.pending ?? decided.active]
-    return used.every((each) => !/=server[2-4]/.test(serversText(each)))
-  }
-  t.notThrows(() => fc.assert(fc.property(drawn.map(find), staysApart), { numRuns: 5000 }))
-})
+inGate(test)(
+  'RECONFIGURATION-56: a copy of a folder or of version-2 never makes a server contact the original',
+  (t) => {
+    const original = servers('1', '1w', '1l').filter((lines) => /2|4/.test(lines))
+    const first = fc.oneof(original, fc.constantFrom('1', '1w', '1l'))
+    const own = fc
+      .tuple(fc.constantFrom('1x', '1w', '1l'), fc.subarray(['2x', '4x']))
+      .map((parts) => parts.flat().join(' '))
+    const common = { listed: versioned(own, '0.0', '0.0', '1.0', '1.4', '2.0'), key }
+    const copied = (active: fc.Arbitrary<string | undefined>, earlier: fc.Arbitrary<string>) => ({
+      ...common,
+      active,
+      earlier: fc.array(earlier, { maxLength: 3 }),
+    })
+    const drawn = fc.oneof(
+      fc.record({
+        ...copied(versioned(original, '1.2', '1.4'), first),
+        pending: maybe(original, '1.5', '2.1'),
+        logged: maybe(original, '1.1', '2.6'),
+      }),
+      fc.record({
+        ...copied(maybe(own, '1.0', '1.2', '2.0'), own),
+        logged: versioned(original, '1.2', '2.6'),
+      }),
+    )
+    const staysApart = (found: FoundLists) => {
+      const decided = decideLists(found)
+      const used = decided.row === 'contradicted' ? [] : [decided.active, decided.pending ?? decided.active]
+      return used.every((each) => !/=server[2-4]/.test(serversText(each)))
+    }
+    t.notThrows(() => fc.assert(fc.property(drawn.map(find), staysApart), { numRuns: 5000 }))
+  },
+)

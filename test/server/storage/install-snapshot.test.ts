@@ -22,6 +22,7 @@ import {
 } from '../../support/stored-history.js'
 import { runs } from '../../support/runs.js'
 import { ManualClock } from '../../support/manual-clock.js'
+import { inGate } from '../../support/skips.js'
 
 function install(disk: Disk, folders: Folders, tree: DataTree): Promise<void> {
   const place = {
@@ -45,36 +46,39 @@ function foreignTree(zxid: bigint): DataTree {
 
 const replaced = historyAndZxid(3)
 
-test('BROADCAST-45: after a crash anywhere there are the old files or the snapshot, and nothing else', async (t) => {
-  await fc.assert(
-    fc.asyncProperty(replaced, async ({ history, snapshots, zxid, folders }) => {
-      const before = diskWith(history, folders, snapshots)
-      const old = found(copyOf(before), folders)
-      const name = `snapshot.${zxid.toString(16)}`
-      const installed = { zxids: [zxidAt(77, 1)], last: zxid }
-      const seen = new Set<boolean>()
-      await crashEverywhere(
-        before,
-        (disk) => install(disk, folders, foreignTree(zxid)),
-        (disk, { isDone, says }) => {
-          const now = found(disk, folders)
-          const isNew = now.zxids[0] === zxidAt(77, 1)
-          seen.add(isNew)
-          t.deepEqual(now, isNew ? installed : old, says)
-          if (isDone) t.true(isNew)
-          if (isNew) {
-            // Other snapshots and logs are removed, and stay removed.
-            const left = new Set([...disk.list(folders.snapshots), ...disk.list(folders.logs)])
-            t.deepEqual([...left], [name], says)
-            t.deepEqual(found(copyOf(disk), folders), installed, says)
-          }
-        },
-      )
-      t.is(seen.size, 2)
-    }),
-    { numRuns: runs(60) },
-  )
-})
+inGate(test)(
+  'BROADCAST-45: after a crash anywhere there are the old files or the snapshot, and nothing else',
+  async (t) => {
+    await fc.assert(
+      fc.asyncProperty(replaced, async ({ history, snapshots, zxid, folders }) => {
+        const before = diskWith(history, folders, snapshots)
+        const old = found(copyOf(before), folders)
+        const name = `snapshot.${zxid.toString(16)}`
+        const installed = { zxids: [zxidAt(77, 1)], last: zxid }
+        const seen = new Set<boolean>()
+        await crashEverywhere(
+          before,
+          (disk) => install(disk, folders, foreignTree(zxid)),
+          (disk, { isDone, says }) => {
+            const now = found(disk, folders)
+            const isNew = now.zxids[0] === zxidAt(77, 1)
+            seen.add(isNew)
+            t.deepEqual(now, isNew ? installed : old, says)
+            if (isDone) t.true(isNew)
+            if (isNew) {
+              // Other snapshots and logs are removed, and stay removed.
+              const left = new Set([...disk.list(folders.snapshots), ...disk.list(folders.logs)])
+              t.deepEqual([...left], [name], says)
+              t.deepEqual(found(copyOf(disk), folders), installed, says)
+            }
+          },
+        )
+        t.is(seen.size, 2)
+      }),
+      { numRuns: runs(60) },
+    )
+  },
+)
 
 test('BROADCAST-45: a crash while a restart completes the installation changes nothing', async (t) => {
   for (const folders of [oneFolder, twoFolders]) {

@@ -52,25 +52,28 @@ const asked = storedHistory.chain((history) =>
   }),
 )
 
-test('BROADCAST-34: any log is read across files and epochs, from the last transaction at or before a zxid up to another', (t) => {
-  let many = 0
-  fc.assert(
-    fc.property(asked, ({ history, snapshots, zxid, before, folders }) => {
-      const disk = diskWith(history, folders, [0, ...snapshots])
-      const content = contentOf(disk, folders.logs)
-      const transactions = readLogFrom(disk, folders, zxid, before, Infinity)
-      const wanted = range(history.zxids, zxid, before)
-      t.deepEqual(
-        transactions,
-        wanted.map((each) => creation(each)),
-      )
-      t.deepEqual(contentOf(disk, folders.logs), content)
-      if (wanted.length > 4 && history.files.length > 2) many++
-    }),
-    { numRuns: 1000 },
-  )
-  t.true(many > 20, String(many))
-})
+inGate(test)(
+  'BROADCAST-34: any log is read across files and epochs, from the last transaction at or before a zxid up to another',
+  (t) => {
+    let many = 0
+    fc.assert(
+      fc.property(asked, ({ history, snapshots, zxid, before, folders }) => {
+        const disk = diskWith(history, folders, [0, ...snapshots])
+        const content = contentOf(disk, folders.logs)
+        const transactions = readLogFrom(disk, folders, zxid, before, Infinity)
+        const wanted = range(history.zxids, zxid, before)
+        t.deepEqual(
+          transactions,
+          wanted.map((each) => creation(each)),
+        )
+        t.deepEqual(contentOf(disk, folders.logs), content)
+        if (wanted.length > 4 && history.files.length > 2) many++
+      }),
+      { numRuns: 1000 },
+    )
+    t.true(many > 20, String(many))
+  },
+)
 
 inGate(test)('BROADCAST-34: with missing files, no transactions with a gap are returned', (t) => {
   let holes = 0

@@ -9,6 +9,7 @@ import { type ElectionState, stepElection, stopped } from '../../../spec/electio
 import type { ElectionEvent } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
+import { inGate } from '../../support/skips.js'
 
 const ensembles = [
   { quorums: [majority([1, 2, 3])], observers: [4] },
@@ -46,7 +47,7 @@ const event: fc.Arbitrary<ElectionEvent> = fc.oneof(
   { arbitrary: fc.constant({ type: 'CRASH' as const }), weight: 1 },
 )
 
-test('ELECTION-23 to ELECTION-62: the compiled step takes every event as the machine does', (t) => {
+inGate(test)('ELECTION-23 to ELECTION-62: the compiled step takes every event as the machine does', (t) => {
   const compiled = compiledElection(electionMachine)
   const taken = new Set<string>()
   const walk = fc.tuple(

@@ -7,6 +7,7 @@ import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import { ErrorCode, EventType, type MultiOp, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import { apacheSettings } from '../../../spec/tree/default-settings.js'
+import { inGate } from '../../support/skips.js'
 
 /** What one client is told, who asks for all of it. */
 function told(settings: Partial<Settings>, ...requests: readonly Request[]): readonly string[] {
@@ -57,29 +58,32 @@ test('WATCHER-51, WATCHER-53, WATCHER-91: the type for data takes half of a pers
   t.deepEqual(told({ keepsWatchesByMode: false }, ...requests), [])
 })
 
-test('WATCHER-54: the types 1 and 2 do to a persistent or recursive watch what they do in 3.8', (t) => {
-  const writes = [
-    change,
-    { ...create(31), path: '/a/b' },
-    { op: 'delete', path: '/a/b', version: -1 },
-    { op: 'delete', path: '/a', version: -1 },
-  ] as Request[]
-  for (const mode of [0, 1]) {
-    const add: Request = { op: 'addWatch', path: '/a', mode }
-    const asked = (['removeWatches', 'checkWatches'] as const).flatMap((op) =>
-      [1, 2, 3].map((type) => ({ op, path: '/a', type })),
-    )
-    for (const first of asked.slice(0, 2))
-      for (const second of [add, ...asked])
-        for (const third of asked) {
-          const requests = [create(31), add, first, second, third, ...writes]
-          t.deepEqual(
-            told({ findsAnyWatch: true, removesHalves: true }, ...requests),
-            told({ keepsWatchesByMode: false }, ...requests),
-          )
-        }
-  }
-})
+inGate(test)(
+  'WATCHER-54: the types 1 and 2 do to a persistent or recursive watch what they do in 3.8',
+  (t) => {
+    const writes = [
+      change,
+      { ...create(31), path: '/a/b' },
+      { op: 'delete', path: '/a/b', version: -1 },
+      { op: 'delete', path: '/a', version: -1 },
+    ] as Request[]
+    for (const mode of [0, 1]) {
+      const add: Request = { op: 'addWatch', path: '/a', mode }
+      const asked = (['removeWatches', 'checkWatches'] as const).flatMap((op) =>
+        [1, 2, 3].map((type) => ({ op, path: '/a', type })),
+      )
+      for (const first of asked.slice(0, 2))
+        for (const second of [add, ...asked])
+          for (const third of asked) {
+            const requests = [create(31), add, first, second, third, ...writes]
+            t.deepEqual(
+              told({ findsAnyWatch: true, removesHalves: true }, ...requests),
+              told({ keepsWatchesByMode: false }, ...requests),
+            )
+          }
+    }
+  },
+)
 
 test('WATCHER-67: setWatches withholds what the client may not read, except in early releases', (t) => {
   const paths = ['/a']
