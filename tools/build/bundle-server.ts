@@ -69,7 +69,11 @@ const { outputFiles } = await build({
   entryPoints: [join(built, 'cli/serve/serve-verb.js')],
   plugins: [outside((file) => loaded.has(file)), places],
   banner: {
-    js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+    js: [
+      "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+      // The global of this name is a getter, which optimized code calls at each use.
+      "import { Buffer } from 'node:buffer';",
+    ].join('\n'),
   },
 })
 writeFileSync(bundle, outputFiles[0]!.contents)

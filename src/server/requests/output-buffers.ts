@@ -95,6 +95,8 @@ export class OutputBuffers {
   /** Sends the output of an input. */
   flush(): void {
     const { dirty, ending } = this
+    // Most inputs from the disk and from other servers have no output, and setting an array's length is slow.
+    if (dirty.length === 0 && ending.length === 0) return
     for (let i = 0; i < dirty.length; i++) {
       dirty[i]!.output.beginFlush()
       this.send(dirty[i]!)

@@ -23,7 +23,7 @@ class SocketLink implements Link {
   readonly peer: string
   /** Called when all sent bytes have left. Node's event `drain` is only for streams that were full. */
   drained = (): void => {}
-  private isCorked = false
+  private isFlushScheduled = false
   private readonly gathered = new JuteWriter()
 
   /** @param tcp the socket below TLS */
@@ -41,12 +41,15 @@ class SocketLink implements Link {
   /** All messages of one input leave in one write. */
   send(bytes: Uint8Array): void {
     if (this.socket.destroyed) return
-    if (!this.isCorked) {
-      this.isCorked = true
-      this.socket.cork()
-      process.nextTick(this.uncork)
+    if (!this.isFlushScheduled) {
+      this.isFlushScheduled = true
+      process.nextTick(this.flush)
     }
-    if (bytes.length > short || this.gathered.position > 16 * short) this.writeGathered()
+    if (bytes.length > short || this.gathered.position > 16 * short) {
+      // Corking has a cost, so only an input with several buffers does it.
+      if (this.socket.writableCorked === 0) this.socket.cork()
+      this.writeGathered()
+    }
     if (bytes.length > short) this.socket.write(bytes, this.written)
     else this.gathered.raw(bytes)
   }
@@ -74,13 +77,16 @@ class SocketLink implements Link {
   }
 
   private writeGathered(): void {
-    if (this.gathered.position > 0) this.socket.write(this.gathered.take(), this.written)
+    const { gathered, socket } = this
+    if (gathered.position === 0) return
+    // In a queue, each shared buffer could keep a whole block of Node's pool alive.
+    socket.write(socket.writableLength === 0 ? gathered.takeShared() : gathered.take(), this.written)
   }
 
-  private readonly uncork = (): void => {
+  private readonly flush = (): void => {
+    this.isFlushScheduled = false
     // Behind a backlog, short messages keep gathering: each buffer in a socket's queue costs far more than its bytes.
     if (this.socket.writableLength <= 16 * short) this.writeGathered()
-    this.isCorked = false
     this.socket.uncork()
   }
 

@@ -41,6 +41,25 @@ test('a listener is notified that a short message has left', async (t) => {
   await port.close()
 })
 
+test('short and long messages keep their order, within an input and across inputs', async (t) => {
+  const network = new SocketPeerNetwork()
+  const at = { host: '127.0.0.1', port: await freePort() }
+  const leader = new Ear()
+  const port = await network.listen(at, () => leader)
+  t.teardown(() => port.close())
+  const link = await network.connect(at, 5000, () => new Ear())
+  let sent = ''
+  for (const lengths of [[1, 5000, 2, 6000, 3], [4], Array<number>(40).fill(4000), [5]]) {
+    for (const length of lengths) {
+      const message = Buffer.alloc(length, `${sent.length},`)
+      link.send(message)
+      sent += message.toString()
+    }
+    await leader.until(sent)
+  }
+  t.is(link.unsent, 0)
+})
+
 test('a closed port ends its connections, and rejects new ones', async (t) => {
   const network = new SocketPeerNetwork()
   const at = { host: '127.0.0.1', port: await freePort() }
