@@ -14,6 +14,7 @@ import { changedPaths, digestSources } from '../build/source-digests.js'
 import { root } from '../checkout.js'
 import { releaseTests } from '../tasks.js'
 import { chooseSample, chooseSeed } from './choose-seed.js'
+import { formatTimes } from './file-times.js'
 import {
   addResult,
   beginRecord,
@@ -24,7 +25,7 @@ import {
 } from './night-record.js'
 import { lazyMaps, runAva } from './run-ava.js'
 import { countReasons, failsGate } from './skip-reasons.js'
-import { buildForTests, listTests, readTestFile } from './test-files.js'
+import { buildForTests, listTests, readTestFile, setOf } from './test-files.js'
 import { TestProgress } from './test-progress.js'
 import { hashTree, listUncommitted } from './tree-hash.js'
 
@@ -48,8 +49,12 @@ interface FileJob {
 }
 
 function listFileJobs(): readonly FileJob[] {
-  // By name, not by folder: tests of one folder need the same, such as several Java servers each.
-  const paths = listTests().toSorted((one, other) => basename(one).localeCompare(basename(other), 'en'))
+  // The quick files come last, because the gate has run all of them.
+  // The others mix by name, not by folder: tests of one folder need the same, such as several Java servers each.
+  const isQuick = (path: string): number => Number(setOf(path) === 'quick')
+  const paths = listTests().toSorted(
+    (one, other) => isQuick(one) - isQuick(other) || basename(one).localeCompare(basename(other), 'en'),
+  )
   const withRelease = (release: string) =>
     releaseTests.map((path) => ({ name: `${path} with APACHE=${release}`, path, release }))
   return [...paths.map((path) => ({ name: path, path })), ...earlierReleases.flatMap(withRelease)]
@@ -100,6 +105,12 @@ async function runPart(minutes: number): Promise<number> {
   if (changed.length > 0)
     console.log(`${changed.join(', ')} changed during this part, so later results don't count.`)
 
+  process.stdout.write(
+    formatTimes(
+      results.flatMap(({ times }) => times),
+      20,
+    ),
+  )
   const remaining = jobs.filter(({ name }) => !hasPassed(name)).length
   const failures = [...new Set(results.filter(({ failed }) => failed > 0).map(({ job }) => job))]
   for (const job of failures) console.log(`FAILED${hasPassed(job) ? ', and passed later' : ''}: ${job}`)
@@ -149,7 +160,7 @@ async function runFile(
   }
   // Any result restarts ava's timeout. Here no other file has one, so the timeout is longer than in the whole night.
   const args = ['--timeout=60m', lazyMaps]
-  const { code } = await runAva(
+  const { code, times } = await runAva(
     { files: [readTestFile(path)], sharesProcesses: false, args, env },
     (result) => {
       if (result.outcome === 'failed') return fail(result.title)
@@ -161,7 +172,7 @@ async function runFile(
     },
   )
   if (code !== 0 && failed === 0) fail(`ava ended with ${code ?? 'a signal'}`)
-  return { job: name, passed, failed, skipped }
+  return { job: name, passed, failed, skipped, times }
 }
 
 async function soak({ sample }: NightRun): Promise<JobResult> {
@@ -184,6 +195,7 @@ async function soak({ sample }: NightRun): Promise<JobResult> {
     passed: Number(passed),
     failed: Math.max(Number(failed), code === 0 ? 0 : 1),
     skipped: [],
+    times: [],
   }
 }
 

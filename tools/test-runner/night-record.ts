@@ -1,5 +1,6 @@
 /** The results of the night's parts so far. The file has a line of JSON for the run, then one for each result. It covers one commit. */
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import type { FileTime } from './file-times.js'
 
 export const recordFile = '.night'
 
@@ -16,6 +17,8 @@ export interface JobResult {
   readonly failed: number
   /** The titles of skipped tests. */
   readonly skipped: readonly string[]
+  /** Empty for the soak, and for a file whose process was killed. */
+  readonly times: readonly FileTime[]
 }
 
 /** Undefined if no night has begun on this tree. */

@@ -48,6 +48,7 @@ test('the parts of a night run each file once, with one seed, and another commit
   const second = part('9')
   t.is(second.status, 0, second.text)
   t.deepEqual(second.ran, ran('3.8.0', '3.8.7', 'planted'))
+  t.regex(second.text, /^7 files used .* of processor time:\n(.* test\/.*\n){7}/m)
   t.regex(second.text, /\n107 passed, 0 failed, 0 skipped\n0 of 7 files remain\n$/)
 
   save('README.md', 'A rule.')
