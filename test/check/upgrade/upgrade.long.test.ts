@@ -210,6 +210,14 @@ test.serial('a safe order has been explored in the small corners', async (t) => 
   t.regex(output.text(), /^every mix: no violation in ensemble, in all states .* 2 servers 1\/[5-8]\/0$/m)
 })
 
+test.serial('a variant that fails by itself gets no advice, and the output says why', async (t) => {
+  const output = kept()
+  const args = ['--variant', exampleFile('ack-early'), '--upgrade', '--workers', '1']
+  t.is(await checkWith(engine, args, output, new AbortController().signal), 1)
+  t.regex(output.said(), /^no upgrade was checked: the variant must first hold without old servers$/m)
+  t.notRegex(output.text(), /upgrade: /)
+})
+
 test.serial('an old version must be a variant', async (t) => {
   await t.throwsAsync(run(fileOf(t, 'local', "from: 'release-1'")), {
     message: /from: variant must be an object/,
