@@ -17,7 +17,9 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   const counts = { clean: 0, unknown: 0, fault: 0, losing: 0 }
   // A few seeds may lose nothing, so further ones are taken until one does.
   for (let seed = first; seed < first + seeds + (counts.losing > 0 ? 0 : 100); seed++) {
-    const { failures, report, story, lost } = await validateIncident(seed)
+    const { failures, report, story, lost } = await validateIncident(seed).catch((cause) => {
+      throw new Error(`INCIDENT_SEED=${seed}`, { cause })
+    })
     counts[report.verdict]++
     if (lost > 0) counts.losing++
     t.deepEqual(failures, [], [`INCIDENT_SEED=${seed}: ${report.sentence}`, ...story].join('\n'))
@@ -94,6 +96,8 @@ const rareOfAllActs: Readonly<Record<string, readonly [seed: number, line: strin
   'a former dataLogDir is ahead, without a lasting write': [234_836_442, '12600 ms: changes dataLogDir 2, 3'],
   'the other lists lack a standalone server': [70_001_200, '7613 ms: shortens the list of members 2, 1'],
   'another ensemble’s tree seems to be behind': [81_000_060, '8652 ms: brings another ensemble’s folder 2'],
+  'a shorter list lacks a myid that was given twice': [840_277_564, '9402 ms: scales down and up again 1, 2'],
+  'a myid is given twice just before a list without it': [840_277_897, '2102 ms: gives a myid twice 2, 1'],
 }
 
 for (const [what, [seed, line]] of Object.entries(rareOfAllActs))

@@ -86,8 +86,10 @@ export class Machine {
       this.failure = String(error)
     }
     if (ensemble === undefined) return this.startStandalone(disk, settings, logger, failed)
+    const sid = BigInt(this.stopped.myid)
+    if (!ensemble.members.has(sid)) return failed('its list of members lacks its myid')
     const member = this.ensemble.install(this.number, {
-      sid: BigInt(this.stopped.myid),
+      sid,
       random,
       ensemble,
       logger,
@@ -105,8 +107,7 @@ export class Machine {
       },
       kill: () => member.crash('kill'),
     }
-    if (ensemble.members.has(member.sid)) member.start()
-    else failed('its list of members lacks its myid')
+    member.start()
   }
 
   /** Removes its own log, and the files that no start reads. */
