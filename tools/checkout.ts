@@ -13,5 +13,9 @@ export const findingFolder = join(root, 'docs/findings')
 export const walkFolder = join(root, 'docs/walks')
 export const table = join(root, 'docs/known-bugs.md')
 
+/** Whether a path, from the checkout, is one that other runs create and delete at any time. A copy of `dist` must leave these out. */
+export const isTemporary = (path: string): boolean =>
+  /^dist.(run-|mutant-|\.tsconfig-|\.compile-cache)/.test(path)
+
 /** A variant's file, as in a command line. */
 export const variantFile = (id: string): string => `spec/variants/${id}.ts`

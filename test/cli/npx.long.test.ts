@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { appendFileSync, cpSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
+import { isTemporary } from '../../tools/checkout.js'
 import { temporaryFolder } from '../support/folders.js'
 
 test('npx zoospec in a fresh clone rebuilds nothing, and explore shows a later edit', async (t) => {
@@ -14,11 +15,7 @@ test('npx zoospec in a fresh clone rebuilds nothing, and explore shows a later e
   execFileSync('git', ['clone', '--quiet', '--depth=1', `file://${resolve('.')}`, clone])
   // What npm ci brings, and what it builds at its end.
   symlinkSync(resolve('node_modules'), join(clone, 'node_modules'))
-  cpSync('dist', join(clone, 'dist'), {
-    recursive: true,
-    // Other tests create and delete these meanwhile.
-    filter: (path) => !/^dist.(run-|mutant-|\.tsconfig-|\.compile-cache)/.test(path),
-  })
+  cpSync('dist', join(clone, 'dist'), { recursive: true, filter: (path) => !isTemporary(path) })
   // Not what the npm or npx around this test says of its own call: its package is another one.
   const ours = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'))
   const env = {

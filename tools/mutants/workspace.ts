@@ -1,7 +1,8 @@
 /** The folder for testing mutants: a copy of the build in which one file at a time is changed, and links to everything else. */
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
+import { isTemporary } from '../checkout.js'
 import { applyMutant, builtFile, type Mutant } from './mutant.js'
 
 /** A folder in which the tests run like in the checkout. */
@@ -15,7 +16,8 @@ export interface Workspace {
 export async function makeWorkspace(checkout: string): Promise<Workspace> {
   const folder = await mkdtemp(join(tmpdir(), 'zoospec-mutant-'))
   // The server's bundle has the code without the change. Reading source maps would slow down each start.
-  const filter = (path: string): boolean => !/\.(mjs|map|d\.ts|compile-cache)$/.test(path)
+  const filter = (path: string): boolean =>
+    !/\.(mjs|map|d\.ts)$/.test(path) && !isTemporary(relative(checkout, path))
   await cp(join(checkout, 'dist'), join(folder, 'dist'), { recursive: true, filter })
   for (const name of ['node_modules', 'spec', 'test', 'src', 'docs', 'README.md']) {
     await symlink(join(checkout, name), join(folder, name))
