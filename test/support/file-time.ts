@@ -38,6 +38,8 @@ export function chargeTo(file: string): void {
 process.title = ownFile
 
 const times = process.env['ZOOSPEC_TEST_TIMES']
+// A run of ava within this file is part of its time already.
+delete process.env['ZOOSPEC_TEST_TIMES']
 if (times !== undefined) {
   process.on('exit', () => {
     chargeTo(turn.file)

@@ -43,7 +43,6 @@ export const env = {
   SMALL_RUNS: undefined,
   WHOLE_LISTS: undefined,
   ZOOSPEC_BUILT: undefined,
-  ZOOSPEC_TEST_TIMES: undefined,
 }
 
 /** A checkout with one test file, in which nothing is built yet. */

@@ -98,6 +98,16 @@ test('files that share a process have their own names in failures and in times',
   t.regex(text, /\n0 passed, 4 failed, 0 skipped\n$/)
 })
 
+test('a run of ava within a test counts once, as the time of that test', (t) => {
+  const { save, npmTest } = checkoutWith(
+    t,
+    `import { execFileSync } from 'node:child_process'
+    test('outer', (t) => t.truthy(execFileSync(process.execPath, ['${ava}', 'dist/test/inner.test.js'])))`,
+  )
+  save('test/inner.test.ts', `${imports}test('inner', (t) => t.pass())`)
+  t.regex(npmTest('1', '--times').text, /^2 files used [^]*\n2 passed, 0 failed/m)
+})
+
 test('a test that ends its process is located, and one that hangs is named', (t) => {
   const { status, text } = plant(t, `test('quits', () => process.exit(0))`)('1')
   t.is(status, 1)
