@@ -31,6 +31,23 @@ function pack(): Package {
   return { archive: join(folder, filename), files }
 }
 
+/** The `node_modules` of all projects of this process, unpacked once: the package has thousands of files. */
+let modules: string | undefined
+
+function unpack(): string {
+  const { archive } = npmPackage()
+  const folder = join(dirname(archive), 'node_modules')
+  mkdirSync(join(folder, 'zoospec'), { recursive: true })
+  execFileSync('tar', ['-xzf', archive, '-C', join(folder, 'zoospec'), '--strip-components=1'])
+  const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest
+  for (const name of [...Object.keys(dependencies), 'ava', 'jest', 'vitest', 'z3-solver', '@types/node']) {
+    const link = join(folder, name)
+    mkdirSync(dirname(link), { recursive: true })
+    symlinkSync(resolve('node_modules', name), link)
+  }
+  return folder
+}
+
 export class PackedProject {
   readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-project-'))
   readonly installed = join(this.folder, 'node_modules/zoospec')
@@ -38,14 +55,7 @@ export class PackedProject {
   constructor(private readonly page: string) {}
 
   install(): void {
-    mkdirSync(this.installed, { recursive: true })
-    execFileSync('tar', ['-xzf', npmPackage().archive, '-C', this.installed, '--strip-components=1'])
-    const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest
-    for (const name of [...Object.keys(dependencies), 'ava', 'jest', 'vitest', 'z3-solver', '@types/node']) {
-      const link = join(this.folder, 'node_modules', name)
-      mkdirSync(dirname(link), { recursive: true })
-      symlinkSync(resolve('node_modules', name), link)
-    }
+    symlinkSync((modules ??= unpack()), join(this.folder, 'node_modules'))
     writeFileSync(join(this.folder, 'package.json'), JSON.stringify({ name: 'project', type: 'module' }))
     for (const [, name, text] of this.page.matchAll(/^```\w+ file=(\S+)\n([^]*?)^```$/gm))
       writeFileSync(join(this.folder, name!), text!)
