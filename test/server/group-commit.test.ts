@@ -18,11 +18,12 @@ interface World {
   readonly size?: number
   /** The length of the run, in syncs. */
   readonly syncs?: number
+  readonly seed?: number
 }
 
 class Rig {
   readonly queue = new EventQueue()
-  readonly random = new Random(seed)
+  readonly random: Random
   readonly latencies: number[] = []
   /** The longest time that a write has waited for its zxid. */
   maxHold = 0
@@ -44,7 +45,9 @@ class Rig {
   constructor(
     private readonly world: World,
     private readonly adapts: boolean,
-  ) {}
+  ) {
+    this.random = new Random(world.seed ?? seed)
+  }
 
   get p99(): number {
     return this.latencies.toSorted((a, b) => a - b)[Math.floor(this.latencies.length * 0.99)]!
@@ -140,6 +143,12 @@ test('clients that wait for each reply share one sync', async (t) => {
     t.true(writes > 1.6, `${clients} clients, ${syncMs} ms: ${writes}`)
   }
 })
+
+for (const example of [278_707_149, 11, 23, 27, 75, 89, 106])
+  test(`batching goes on although its first group took more than three fsyncs, with seed ${example}`, async (t) => {
+    const { writes } = await compare({ syncMs: 10, seed: example }, waiting(32, within(1)))
+    t.true(writes > 1.6, `${writes}`)
+  })
 
 const neverHeld: Record<string, [World, Load]> = {
   'a lone client': [{ syncMs: 2 }, waiting(1, within(0.2))],

@@ -160,7 +160,9 @@ export class GroupCommit implements Batching {
   /** Whether the fsync explains a write's latency. If the network or the processor dominates, writes should overlap instead. */
   private isBoundByDisk(latency: number): boolean {
     const { ms } = this.fsync
-    return ms >= fastFsyncMs && latency >= ms / 2 && latency <= 3 * ms
+    // A write of the first group waits for two unbatched fsyncs, for the expected sessions, and for its own fsync.
+    const fsyncs = this.promptShare >= minPromptShare ? 4 : 3
+    return ms >= fastFsyncMs && latency >= ms / 2 && latency <= fsyncs * ms
   }
 
   /** Whether the next group still waits for a client. */
