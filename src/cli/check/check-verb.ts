@@ -23,6 +23,7 @@ import { planChecks, type CheckPlan } from './check-plan.js'
 import { proofCodeOf } from './check-proof.js'
 import { checkSyntax } from './check-syntax.js'
 import { checkUpgrade } from './check-upgrade.js'
+import { findIgnoredFlags } from './ignored-flags.js'
 import { formatVerdict, showTotal } from './last-lines.js'
 import { ModelChecks } from './model-checks.js'
 import { ShownRuns } from './shown-runs.js'
@@ -44,6 +45,7 @@ export async function checkWith(
 ): Promise<number> {
   const { flags } = parseArguments(checkSyntax(on.models), args)
   const plans = await planChecks(flags, on.models)
+  for (const warning of await findIgnoredFlags(on, flags, plans)) output.aside.write(`warning: ${warning}\n`)
   const part = partOf(flags)
   const { cluster, out } = flags
   const reports: PlanReport[] = []
