@@ -8,6 +8,7 @@ import { runClientSuite } from '../../conform/client/run-client-suite.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { baselineOf } from '../conform/baseline-argument.js'
+import { warnOfIgnoredFlags } from '../conform/ignored-flags.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { printReport, reportFlags } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
@@ -61,6 +62,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const { flags } = parseArguments(syntax, args)
   const { launch, only, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
   if (!launch.includes('{servers}')) throw new UsageError(needsLaunch)
+  warnOfIgnoredFlags(flags.given, [], output)
   const command = launch.replaceAll('{adapters}', adapters)
   const cases = selectByName(allClientCases, only)
   const random = { seed, milliseconds: 60_000 * minutes }

@@ -3,6 +3,7 @@ import { peerLevels } from '../../conform/peer/cases/index.js'
 import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, type Values } from '../arguments/syntax.js'
+import type { IgnoredFlag } from '../conform/ignored-flags.js'
 import { reportFlags } from '../conform/write-report.js'
 import { partFlags } from '../part/part-flags.js'
 import { unexpected } from '../usage.js'
@@ -106,6 +107,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     },
   ],
 })
+
+export const ignoredFlags: readonly IgnoredFlag[] = [
+  { flag: 'seed', without: ['walks', 'walk'] },
+  { flag: 'shorten', without: ['walks', 'walk'] },
+]
 
 export type PeerFlags = Values<typeof syntax.flags>
 

@@ -20,6 +20,7 @@ import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { requireShell, UsageError } from '../usage.js'
+import type { IgnoredFlag } from './ignored-flags.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
 import { ensembleProvider } from '../../server/config/settings/server-settings.js'
@@ -123,6 +124,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
     {
+      flag: 'compare',
+      excludes: execFlags,
+      message: "{other} can't be combined with --compare, because it controls only the first server",
+    },
+    {
       flag: 'servers',
       needs: 'launch',
       message: '--servers needs --launch; for a running ensemble, name all addresses instead',
@@ -138,6 +144,12 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     },
   ],
 })
+
+export const ignoredFlags: readonly IgnoredFlag[] = [
+  { flag: 'seed', without: ['minutes'] },
+  { flag: 'class', with: ['compare'] },
+  ...execFlags.map((name) => ({ flag: name, with: ['launch'] })),
+]
 
 type Flags = Values<typeof syntax.flags>
 
