@@ -1,6 +1,6 @@
 /**
  * The part of a server that serves clients, without I/O. It is the same for standalone servers, leaders and learners, which
- * differ in their `Replication`.
+ * differ in their `Replication`. `subsystems.ts` connects the subsystems, and hands each commit to them.
  *
  * An "input" is one event from outside: received bytes, a completed fsync, a commit or a timer. Each has a method here. Replies
  * are buffered until the caller ends the input with `flush`.
@@ -13,8 +13,7 @@
  * requests are complete (ANSWERED). A `flush` or time slice then retries the waiting requests. `context.beginInput` reads the
  * clock once for the whole input.
  */
-import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
-import type { ConnectionEvent } from './connection/connection-machine.js'
+import type { Zxid } from '../../spec/vocabulary/index.js'
 import { Connection } from './connection/connection.js'
 import type { ConnectionNumber } from './effects.js'
 import { ClientSessions } from './requests/client-sessions.js'
@@ -25,15 +24,14 @@ import { FlowControl } from './flow/flow-control.js'
 import { TimeSlicer } from './flow/time-slicer.js'
 import { WordAnswers } from './four-letter/word-answers.js'
 import { Notifications } from './requests/notifications.js'
-import type { Client, PendingRequest, SessionOrder } from './pipeline/session-order.js'
+import type { Client, SessionOrder } from './pipeline/session-order.js'
 import { Replies } from './requests/replies.js'
-import type { CommittedTransaction, Decision } from './replication/replication.js'
+import type { Decision } from './replication/replication.js'
 import type { TlsProtection } from './outside.js'
 import { ServerContext, type ServerParts } from './server-context.js'
 import type { Database } from './database.js'
 import { WriteMeter } from './metrics/write-meter.js'
-import { type Outcome, outcomeOf } from './requests/outcome.js'
-import { assertLater } from '../core/tree/zxid.js'
+import { DecisionDelivery } from './subsystems.js'
 
 export class ServerCore {
   readonly context: ServerContext
@@ -45,24 +43,24 @@ export class ServerCore {
   private readonly parts: ServerParts
   private readonly clientSessions: ClientSessions
   private readonly input: ClientInput
-  private readonly replies: Replies
+  private readonly decisions: DecisionDelivery
   private readonly perAddress = new Map<string, number>()
-  private readonly writes: WriteMeter
 
   constructor(parts: ServerParts) {
     this.parts = parts
     this.context = new ServerContext(parts, (connection) => this.flow.step(connection, 'DRAINED'))
-    this.writes = new WriteMeter(parts.metrics, parts.wall)
+    const writes = new WriteMeter(parts.metrics, parts.wall)
     this.slicer = new TimeSlicer(parts.clock, parts.limits.clientSliceMs, () => this.runTimeSlices())
-    this.notifications = new Notifications(this.context, this.connections, this.writes)
-    this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
+    this.notifications = new Notifications(this.context, this.connections, writes)
+    const replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
     this.words = new WordAnswers(this.context, () => this.flush())
     this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
-    const requests = new RequestDispatch(this.context, this.replies, this.saslCompleted)
+    const requests = new RequestDispatch(this.context, replies, this.saslCompleted)
     this.flow = new FlowControl(this.context, this.notifications)
     const { context, clientSessions, notifications, slicer, flow } = this
     const admission = new Admission(context, notifications, this.words, flow)
     this.input = new ClientInput(context, clientSessions, requests, notifications, slicer, admission, flow)
+    this.decisions = new DecisionDelivery(context, clientSessions, notifications, replies, flow, writes)
   }
 
   get state(): Database {
@@ -171,11 +169,7 @@ export class ServerCore {
    */
   replicate(input: () => readonly Decision[] | void): void {
     this.context.beginInput()
-    for (const decision of input() ?? []) {
-      if (decision.type === 'COMMITTED') this.committed(decision)
-      else if (decision.type === 'SYNCED') this.answerFinal(decision.pending)
-      else this.revalidated(decision.sessionId, decision.isAlive)
-    }
+    for (const decision of input() ?? []) this.decisions.deliver(decision)
   }
 
   /**
@@ -249,73 +243,6 @@ export class ServerCore {
     if (this.needsTimeSlice) this.slicer.request()
   }
 
-  // --- decisions ---
-
-  /**
-   * SERVICE-41, WATCHER-42: applies a committed transaction, which notifies watchers, and then replies. In the other order, a
-   * client could see a change before its notification.
-   */
-  private committed({ transaction, origin }: CommittedTransaction): void {
-    const { context, clientSessions, writes } = this
-    const { sessions, state } = this.parts
-    const { txn } = transaction
-    const { clientId } = transaction.header
-    const endsSession = txn.op === 'closeSession'
-    writes.applied(transaction, context.inputs)
-    context.trace?.commit(transaction, origin)
-    if (endsSession) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
-    assertLater(
-      transaction.header.zxid,
-      state.tree.lastProcessedZxid,
-      'SERVICE-20',
-      'the zxids of the tree rise',
-    )
-    const asked = origin.cause === 'request' ? origin.pending.request : undefined
-    const applied = state.tree.apply(transaction, this.notifications.changed, asked)
-    state.preparer.outstanding.applied(transaction.header.zxid)
-    if (txn.op === 'createSession') sessions.add(clientId, txn.timeOut, context.now())
-    if (endsSession) sessions.remove(clientId) // SESSION-61
-    if (origin.cause === 'createSession') this.finishHandshake(origin.connection, { type: 'ESTABLISHED' })
-    if (origin.cause === 'request') {
-      origin.pending.transaction = transaction
-      this.answerFinal(origin.pending, outcomeOf(applied))
-    }
-    // The connection closes last, or the reply to `closeSession` would be lost.
-    if (endsSession) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
-  }
-
-  private revalidated(id: SessionId, isAlive: boolean): void {
-    const connection = this.clientSessions.connectionOf(id)
-    if (connection?.isRevalidating !== true) return
-    this.context.trace?.revalidated(connection, isAlive)
-    this.finishHandshake(connection, { type: isAlive ? 'ALIVE' : 'NOT_ALIVE' })
-  }
-
-  /**
-   * Answers a request whose replication is over. If its session has nothing else in progress (`isClear`), the waiting
-   * requests are retried. They may be on a newer connection of that session.
-   */
-  private answerFinal(pending: PendingRequest, outcome?: Outcome): void {
-    this.replies.answerFinal(pending, outcome)
-    if (!pending.order.isClear) return
-    const { connection: sender, sessionId } = pending
-    const connection = sender.isConnected ? sender : this.clientSessions.connectionOf(sessionId)
-    if (connection !== undefined) this.flow.step(connection, 'ANSWERED')
-  }
-
-  /** Resumes a connection that has waited for its session. */
-  private finishHandshake(connection: Client, event: ConnectionEvent): void {
-    connection.step(event)
-    this.resumeRequests(connection)
-  }
-
-  /** Continues with the requests that have waited for the handshake or for SASL. `regulate` resumes the paused socket. */
-  private resumeRequests(connection: Client): void {
-    connection.flow.progressed()
-    this.flow.step(connection, 'ANSWERED')
-    this.flow.regulate(connection, /* hasServed */ true)
-  }
-
   /** WIRE-85: each kind of waiting work gets some time. */
   private runTimeSlices(): void {
     const { context, slicer } = this
@@ -345,7 +272,7 @@ export class ServerCore {
     this.context.beginInput()
     connection.input.saslCompleted()
     answer()
-    this.resumeRequests(connection)
+    this.flow.resumeRequests(connection)
     this.flush()
   }
 

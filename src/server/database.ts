@@ -1,6 +1,6 @@
 /**
  * A server's data in memory: the tree, its watches and its access control. It executes reads. Writes reach the tree as
- * committed transactions, in `core.ts`.
+ * committed transactions, in `subsystems.ts`.
  */
 import {
   type Bytes,

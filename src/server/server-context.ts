@@ -47,9 +47,9 @@ export interface ServerParts {
   /** As `Math.random`; without it `connection_throttle_freeze_time` has no effect. */
   readonly random?: () => number
   /** This server has no quorum, and serves reads (SERVICE-80). */
-  readonly isReadOnly?: boolean
+  readonly isReadOnly?: boolean | undefined
   /** In an ensemble, the zxid that begins the epoch in which this member serves. */
-  readonly epochZxid?: Zxid
+  readonly epochZxid?: Zxid | undefined
   /** The data for four-letter words. */
   readonly inspection: Inspection
 }

@@ -108,7 +108,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
   const server = await startServer()
   t.teardown(() => server.stop())
   const path = await pathOfCreate(server.port)
-  isShort(t, path, 17)
+  isShort(t, path, 18)
   hasRun(t, 'A write on a standalone server', path)
   t.deepEqual(enteredAgain(path), [])
 })
@@ -116,7 +116,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
 test.serial('a create through a follower takes the path of the README', async (t) => {
   const members = await Members.serving(t, 2, { steered: true })
   const path = await pathOfCreate(members.server(1).port)
-  isShort(t, path, 33)
+  isShort(t, path, 34)
   hasRun(t, 'A write at the follower', path)
   hasRun(t, 'A write at the leader', path)
 })

@@ -1,7 +1,7 @@
 /** A server core for one test, with the test's own disk, clients and clock. */
 import type { ConnectRequest, Request } from '../../spec/vocabulary/index.js'
 import { nodeHash } from '../../src/server/io/hash.js'
-import { assemble } from '../../src/server/create-core.js'
+import { connectSubsystems } from '../../src/server/subsystems.js'
 import { SessionIds } from '../../src/core/session/session-ids.js'
 import type { Journal, Transport } from '../../src/server/effects.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
@@ -39,15 +39,20 @@ export class Bench {
     sid = 1,
   ) {
     const whole = { ...defaultConfig(), ...config }
-    const { state, sessions } = assemble(
-      whole,
-      nodeHash,
-      new DataTree(),
-      new Map(),
-      this.now,
-      new SessionIds(sid, this.now),
-      whole.localSessionsEnabled,
-    )
+    const subsystems = connectSubsystems({
+      config: whole,
+      sid: BigInt(sid),
+      tree: new DataTree(),
+      recoveredSessions: new Map(),
+      ids: new SessionIds(sid, this.now),
+      begins: this.now,
+      hasLocalSessions: whole.localSessionsEnabled,
+      replicate: (parts) => replicate({ append: (transaction) => void this.logged.push(transaction) }, parts),
+      hash: nodeHash,
+      transactionBytes: deriveLimits(whole).transaction,
+      now: () => this.core.now(),
+      wall: () => this.core.now(),
+    })
     const transport: Transport = {
       send: (id, bytes) => {
         if (!this.sent.has(id)) this.sent.set(id, [])
@@ -63,20 +68,8 @@ export class Bench {
       config: whole,
       limits: deriveLimits(whole, scale),
       clock: { elapsed: () => 0, soon: (turn) => void this.turns.push(turn) },
-      state,
-      sessions,
+      ...subsystems,
       transport,
-      replication: replicate(
-        { append: (transaction) => void this.logged.push(transaction) },
-        {
-          state,
-          sessions,
-          now: () => this.core.now(),
-          wall: () => this.core.now(),
-          reconfigEnabled: whole.reconfigEnabled,
-          sid: BigInt(sid),
-        },
-      ),
       logger: {
         ...silent,
         info: (_, message) => void this.notes.push(message),

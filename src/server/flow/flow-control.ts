@@ -78,6 +78,13 @@ export class FlowControl implements FlowHost {
     else if (connection.awaits === 'input') this.setWait(connection, undefined)
   }
 
+  /** Continues with the requests that have waited for the handshake or for SASL, and resumes the paused socket. */
+  resumeRequests(connection: Client): void {
+    connection.flow.progressed()
+    this.step(connection, 'ANSWERED')
+    this.regulate(connection, /* hasServed */ true)
+  }
+
   /** A connection's waiting requests are tried now, so they need no retry. */
   cancelRetry(connection: Client): void {
     this.retries.delete(connection)

@@ -29,7 +29,9 @@ export interface ProposerParts {
   /** This server's id. */
   readonly sid: bigint
   /** Logs a refusal, unless there were many of its kind. */
-  readonly warn?: (kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void
+  readonly warn?:
+    | ((kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void)
+    | undefined
 }
 
 export class Proposer {

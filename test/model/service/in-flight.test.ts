@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { nodeHash } from '../../../src/server/io/hash.js'
-import { assemble } from '../../../src/server/create-core.js'
+import { connectSubsystems } from '../../../src/server/subsystems.js'
 import { SessionIds } from '../../../src/core/session/session-ids.js'
 import { LocalReplication } from '../../../src/server/replication/local-replication.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
@@ -47,14 +47,20 @@ class BareServer {
   constructor() {
     const { tickTime, minSessionTimeout, maxSessionTimeout } = defaultSettings
     const config = { ...defaultConfig(), tickTime, minSessionTimeout, maxSessionTimeout }
-    const { state, sessions } = assemble(
+    const subsystems = connectSubsystems({
       config,
-      nodeHash,
-      new DataTree(),
-      new Map(),
-      this.now,
-      new SessionIds(1, this.now),
-    )
+      sid: 1n,
+      tree: new DataTree(),
+      recoveredSessions: new Map(),
+      ids: new SessionIds(1, this.now),
+      begins: this.now,
+      replicate: (parts) =>
+        new LocalReplication({ append: ({ header }) => void this.logged.push(header.zxid) }, parts),
+      hash: nodeHash,
+      transactionBytes: deriveLimits(config).transaction,
+      now: () => this.core.now(),
+      wall: () => this.core.now(),
+    })
     const write = lineTracer('held', (line) => this.trace.push(line))
     write({
       time: this.now,
@@ -69,20 +75,8 @@ class BareServer {
       config,
       limits: deriveLimits(config),
       clock: { elapsed: () => 0, soon: setImmediate },
-      state,
-      sessions,
+      ...subsystems,
       transport: { send: () => 'taken', close: end, drop: end, pause: () => {}, resume: () => {} },
-      replication: new LocalReplication(
-        { append: ({ header }) => void this.logged.push(header.zxid) },
-        {
-          state,
-          sessions,
-          now: () => this.core.now(),
-          wall: () => this.core.now(),
-          reconfigEnabled: false,
-          sid: 1n,
-        },
-      ),
       logger: silent,
       now: () => this.now,
       wall: () => this.now,
