@@ -62,8 +62,8 @@ test.serial('election: a redirect changes notifications or decisions', async (t)
   })
   // Traces must tell these two states apart (ELECTION-15), and the model test compares them. The answer follows the configuration.
   t.deepEqual(await findUnnoticed([electionMachine], probes), [
-    'election.looking.decided: DECIDE #2 to observing',
-    'election.looking.decided: DECIDE #3 to following',
+    'election.looking.decided: always #2 to observing',
+    'election.looking.decided: always #3 to following',
   ])
 })
 

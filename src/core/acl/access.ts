@@ -18,7 +18,6 @@ type AccessOptions = SchemeOptions & PermissionOptions
 const machine = compile(permissionMachine)
 const permitted = machine.stateOf('permitted')
 const REQUEST: PermissionEvent = { type: 'REQUEST' }
-const NEXT: PermissionEvent = { type: 'NEXT' }
 
 /** The access control of one server. */
 export class Access {
@@ -31,9 +30,8 @@ export class Access {
   }
 
   /**
-   * Whether a client with these identities may make a request. Runs {@link permissionMachine} to its final state. REQUEST
-   * selects the required permission, and each NEXT takes one more step of the decision. `PermissionCheck` has the machine's
-   * guards and actions.
+   * Whether a client with these identities may make a request. One step takes {@link permissionMachine} to a final state.
+   * `PermissionCheck` implements the machine's guards and actions.
    */
   permits(request: AccessRequest, identities: readonly Id[]): boolean {
     // A shortcut for the open ACL (`world:anyone` with all permissions), which most znodes share as one object. A request
@@ -41,12 +39,9 @@ export class Access {
     const { znode = request.parent, parent = znode } = request
     if (znode === openAcl && parent === openAcl) return true
     const check = new PermissionCheck(request, identities, this.options, this.grants)
-    let state = machine.step(machine.initial, check, REQUEST)
-    while (!machine.isFinal(state)) {
-      const next = machine.step(state, check, NEXT)
-      if (next === state) throw new Error(`no decision about ${request.op} in ${machine.stateName(state)}`)
-      state = next
-    }
+    const state = machine.step(machine.initial, check, REQUEST)
+    if (!machine.isFinal(state))
+      throw new Error(`no decision about ${request.op} in ${machine.stateName(state)}`)
     return state === permitted
   }
 

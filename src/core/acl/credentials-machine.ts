@@ -4,7 +4,7 @@
  * machine.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 
 export interface CredentialsContext {
   /** Adds the identities that are new to those that the connection has. */
@@ -13,14 +13,11 @@ export interface CredentialsContext {
 
 type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 'PROVED_NOTHING' }
 
-export const credentialsMachine = setup({
-  types: { context: {} as CredentialsContext, events: {} as CredentialsEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<CredentialsContext, CredentialsEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const credentialsMachine = setup(methodsOf<CredentialsContext, CredentialsEvent>()).createMachine({
   id: 'credentials',
   initial: 'addressOnly',
-  context: {} as CredentialsContext,
+  context: fromInput,
   states: {
     addressOnly: {
       on: {

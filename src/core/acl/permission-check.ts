@@ -19,7 +19,7 @@ export type AccessRequest =
       readonly parent?: readonly Acl[]
     }
 
-export type PermissionEvent = { readonly type: 'REQUEST' } | { readonly type: 'NEXT' }
+export type PermissionEvent = { readonly type: 'REQUEST' }
 
 export interface PermissionOptions {
   /** `skipACL`: all clients may do everything. */

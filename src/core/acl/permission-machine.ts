@@ -1,23 +1,20 @@
 /**
  * Decides whether a client may access a znode. It has the states and transitions of the spec's permission machine, in their order.
  *
- * REQUEST selects the required permission. `Access.permits` then sends NEXT until a final state is reached, where the spec
- * uses eventless (`always`) transitions. The first transition whose guard holds is taken.
+ * REQUEST selects the required permission, and eventless (`always`) transitions lead to a final state within the same step.
+ * The first transition whose guard holds is taken.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 import type { PermissionCheck, PermissionEvent } from './permission-check.js'
 
 const rule = 'ACL-50'
 
-export const permissionMachine = setup({
-  types: { context: {} as PermissionCheck, events: {} as PermissionEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<PermissionCheck, PermissionEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const permissionMachine = setup(methodsOf<PermissionCheck, PermissionEvent>()).createMachine({
   id: 'permission',
   initial: 'request',
-  context: {} as PermissionCheck,
+  context: fromInput,
   states: {
     request: {
       on: {
@@ -35,35 +32,29 @@ export const permissionMachine = setup({
       },
     },
     onTheParent: {
-      on: { NEXT: { target: 'checkingEnforcement', actions: 'useParentAcl', meta: { rule: 'ACL-10' } } },
+      always: { target: 'checkingEnforcement', actions: 'useParentAcl', meta: { rule: 'ACL-10' } },
     },
     onTheZnode: {
-      on: { NEXT: { target: 'checkingEnforcement', actions: 'useZnodeAcl', meta: { rule: 'ACL-10' } } },
+      always: { target: 'checkingEnforcement', actions: 'useZnodeAcl', meta: { rule: 'ACL-10' } },
     },
     checkingEnforcement: {
-      on: {
-        NEXT: [
-          { guard: 'aclIsSkipped', target: 'permitted', meta: { rule: 'ACL-20' } },
-          { guard: 'listIsEmpty', target: 'permitted', meta: { rule: 'ACL-21' } },
-          { target: 'checkingSuperUser', meta: { rule: 'ACL-21' } },
-        ],
-      },
+      always: [
+        { guard: 'aclIsSkipped', target: 'permitted', meta: { rule: 'ACL-20' } },
+        { guard: 'listIsEmpty', target: 'permitted', meta: { rule: 'ACL-21' } },
+        { target: 'checkingSuperUser', meta: { rule: 'ACL-21' } },
+      ],
     },
     checkingSuperUser: {
-      on: {
-        NEXT: [
-          { guard: 'clientIsSuper', target: 'permitted', meta: { rule: 'ACL-22' } },
-          { target: 'checkingEntries', meta: { rule: 'ACL-22' } },
-        ],
-      },
+      always: [
+        { guard: 'clientIsSuper', target: 'permitted', meta: { rule: 'ACL-22' } },
+        { target: 'checkingEntries', meta: { rule: 'ACL-22' } },
+      ],
     },
     checkingEntries: {
-      on: {
-        NEXT: [
-          { guard: 'someEntryPermits', target: 'permitted', meta: { rule: ['ACL-23', 'ACL-24'] } },
-          { target: 'NoAuth', meta: { rule: 'ACL-23' } },
-        ],
-      },
+      always: [
+        { guard: 'someEntryPermits', target: 'permitted', meta: { rule: ['ACL-23', 'ACL-24'] } },
+        { target: 'NoAuth', meta: { rule: 'ACL-23' } },
+      ],
     },
     permitted: { type: 'final' },
     NoAuth: { type: 'final' },

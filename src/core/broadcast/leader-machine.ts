@@ -11,7 +11,7 @@
  * 3. "Synced" voters have acknowledged NEWLEADER. The leader then sends UPTODATE, and takes writes.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 import type { LeaderEvent } from './leader-event.js'
 import type { LeaderRole } from './leader-role.js'
 
@@ -41,13 +41,10 @@ const phaseOver = {
   meta: { rule: 'BROADCAST-62' },
 } as const
 
-export const leaderMachine = setup({
-  types: { context: {} as LeaderRole, events: {} as LeaderEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<LeaderRole, LeaderEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createMachine({
   id: 'leader',
-  context: {} as LeaderRole,
+  context: fromInput,
   initial: 'elected',
   states: {
     elected: {

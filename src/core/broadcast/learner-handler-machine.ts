@@ -3,7 +3,7 @@
  * from the leader's own machine. `learner-handler.ts` has the actions.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 
 /** The actions of the machine. */
 export interface LearnerHandlerContext {
@@ -33,14 +33,13 @@ export type LearnerHandlerEvent =
   /** The leader is established, and reports that to it. */
   | { readonly type: 'UPTODATE' }
 
-export const learnerHandlerMachine = setup({
-  types: { context: {} as LearnerHandlerContext, events: {} as LearnerHandlerEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<LearnerHandlerContext, LearnerHandlerEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const learnerHandlerMachine = setup(
+  methodsOf<LearnerHandlerContext, LearnerHandlerEvent>(),
+).createMachine({
   id: 'learnerHandler',
   initial: 'connected',
-  context: {} as LearnerHandlerContext,
+  context: fromInput,
   states: {
     // The learner has not identified itself.
     connected: { on: { INFO: { target: 'informed', meta: { rule: 'BROADCAST-20' } } } },

@@ -9,7 +9,7 @@
  * leaves the tree as it is, `leaveFromDisk` reloads it, and `leaveWithLog` applies the rest of the log.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 import type { LearnerEvent } from './learner-event.js'
 import type { LearnerRole } from './learner-role.js'
 
@@ -85,13 +85,10 @@ const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
 const inSynchronization = leaving('leaveFromDisk', 'BROADCAST-64', 'isSilentForInitLimit')
 const inBroadcast = leaving('leaveWithLog', 'BROADCAST-63', 'isSilentForSyncLimit')
 
-export const learnerMachine = setup({
-  types: { context: {} as LearnerRole, events: {} as LearnerEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<LearnerRole, LearnerEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).createMachine({
   id: 'learner',
-  context: {} as LearnerRole,
+  context: fromInput,
   initial: 'elected',
   states: {
     elected: {

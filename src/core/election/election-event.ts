@@ -14,14 +14,10 @@ export type ElectionEvent =
   /** The voters have changed during a search (ELECTION-77). */
   | { readonly type: 'RECONFIGURED'; readonly history: History }
   | { readonly type: 'NOTIFICATION'; readonly heard: PeerNotification }
-  /** Votes are to be counted (ELECTION-42). */
-  | { readonly type: 'COUNT' }
   /** No notification has arrived for a while (ELECTION-35). */
   | { readonly type: 'RESEND' }
   /** A quorum agrees, and the wait for a better vote is over (ELECTION-46), or no better vote can arrive (ELECTION-49). */
   | { readonly type: 'SETTLE' }
-  /** The role follows from the vote (ELECTION-47). */
-  | { readonly type: 'DECIDE' }
   /** The leader's epoch is established (ELECTION-58). */
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: bigint }
   /** The last leader has named the next one (RECONFIGURATION-32). */

@@ -2,10 +2,10 @@
  * One server's states in fast leader election. Guards and actions are methods of `VoterState`. Of several transitions for an event,
  * the first whose guard holds is taken.
  *
- * `counting` and `decided` are transient: `election.ts` sends COUNT and DECIDE at once. A round is Apache's `logicalclock`.
+ * `counting` and `decided` are transient: their `always` transitions follow in the same step. A round is Apache's `logicalclock`.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 import type { ElectionEvent } from './election-event.js'
 import type { VoterState } from './voting.js'
 
@@ -21,13 +21,10 @@ const settled = <const Answer extends string>(answer: Answer) =>
     LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
   }) as const
 
-export const electionMachine = setup({
-  types: { context: {} as VoterState, events: {} as ElectionEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<VoterState, ElectionEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).createMachine({
   id: 'election',
-  context: {} as VoterState,
+  context: fromInput,
   initial: 'stopped',
   on: {
     // In a reconfiguration, the outgoing leader has named its successor. No votes are counted.
@@ -78,17 +75,15 @@ export const electionMachine = setup({
       },
       states: {
         counting: {
-          on: {
-            COUNT: [
-              {
-                guard: 'hasQuorum',
-                target: 'settling',
-                actions: 'restartWait',
-                meta: { rule: 'ELECTION-42' },
-              },
-              { target: 'collecting', meta: { rule: 'ELECTION-42' } },
-            ],
-          },
+          always: [
+            {
+              guard: 'hasQuorum',
+              target: 'settling',
+              actions: 'restartWait',
+              meta: { rule: 'ELECTION-42' },
+            },
+            { target: 'collecting', meta: { rule: 'ELECTION-42' } },
+          ],
         },
         // No quorum agrees with this server's vote yet.
         collecting: {
@@ -117,13 +112,12 @@ export const electionMachine = setup({
           },
         },
         decided: {
-          on: {
-            DECIDE: [
-              { guard: 'isElected', target: '#election.leading', meta: { rule: 'ELECTION-47' } },
-              { guard: 'isVoter', target: '#election.following', meta: { rule: 'ELECTION-47' } },
-              { target: '#election.observing', meta: { rule: 'ELECTION-61' } },
-            ],
-          },
+          entry: 'noteDecision',
+          always: [
+            { guard: 'isElected', target: '#election.leading', meta: { rule: 'ELECTION-47' } },
+            { guard: 'isVoter', target: '#election.following', meta: { rule: 'ELECTION-47' } },
+            { target: '#election.observing', meta: { rule: 'ELECTION-61' } },
+          ],
         },
       },
     },

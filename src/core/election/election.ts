@@ -16,10 +16,8 @@ import type { Vote } from './vote.js'
 import { VoterState } from './voting.js'
 
 const machine = compile(electionMachine)
-const counting = machine.stateOf('looking.counting')
 const collecting = machine.stateOf('looking.collecting')
 const settling = machine.stateOf('looking.settling')
-const decided = machine.stateOf('looking.decided')
 const leading = machine.stateOf('leading')
 
 export class Election {
@@ -126,17 +124,14 @@ export class Election {
     this.transition({ type: 'RESEND' })
   }
 
-  /** Steps the machine, and continues through its transient states `counting` and `decided`. */
+  /** Steps the machine, and reports the step and any decision. */
   private transition(event: ElectionEvent): void {
     const { voting, stateNumber: before } = this
+    voting.hasJustDecided = false
     this.stateNumber = machine.step(before, voting, event)
-    if (this.stateNumber === counting)
-      this.stateNumber = machine.step(this.stateNumber, voting, { type: 'COUNT' })
-    const hasDecided = this.stateNumber === decided
-    if (hasDecided) this.stateNumber = machine.step(this.stateNumber, voting, { type: 'DECIDE' })
     const { state: after, vote, round } = this
     this.effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after, vote, round })
-    if (hasDecided) this.effects.push({ type: 'DECIDED', leader: vote!.leader })
+    if (voting.hasJustDecided) this.effects.push({ type: 'DECIDED', leader: vote!.leader })
   }
 
   /**

@@ -32,6 +32,8 @@ export class VoterState {
   /** The vote for the previous leader, with which a looking server answers observers (ELECTION-62). */
   private previousVote: Vote | undefined
   private readonly tally = new Tally()
+  /** Whether the current step has decided on a leader. */
+  hasJustDecided = false
 
   constructor(
     public options: ElectionOptions,
@@ -220,6 +222,10 @@ export class VoterState {
     this.supporters.clear()
     for (const sid of this.supportersOfProposal()) this.supporters.add(sid)
     this.endRound()
+  }
+
+  noteDecision(): void {
+    this.hasJustDecided = true
   }
 
   /** ELECTION-52, ELECTION-56: adopts the leader that a quorum has elected in this round. */

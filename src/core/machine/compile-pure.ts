@@ -15,6 +15,7 @@ import {
   type Transition,
   transitionsOf,
   transitionWatch,
+  maxAlways,
   entryActionsOf,
   isEnd,
 } from './structure.js'
@@ -77,9 +78,6 @@ interface Leaf {
 
 /** The current step, to name a guard or action that never returns. */
 export const latest = { machine: '', value: '', event: '', name: '', calls: 0 }
-
-/** How many `always` transitions may follow one event: more are a circle. */
-const maxAlways = 100
 
 function noActor(): never {
   throw new CompileError('self, system and spawn are not supported; assign messages to the context')

@@ -1,15 +1,19 @@
 /**
  * Compiles an xstate machine to a table lookup, so that the machine in the diagrams is the one that runs. It supports nested
- * states, guards, plain actions, entry and exit. `test/core/machine` holds it equal to xstate.
+ * states, guards, plain actions, entry, exit and `always`. `test/core/machine` checks that it behaves as xstate does, and
+ * `on-actors.ts` can replace its steps with xstate's own.
  */
 import type { AnyStateMachine, AnyStateNode, ContextFrom, EventFrom } from 'xstate'
 import { actionsOf, guardOf } from './functions.js'
+import { fromInput, type Owned } from './methods-of.js'
+import { type Engine, engineOfProcess, stepOnActors } from './on-actors.js'
 import {
   CompileError,
   descend,
   resolveTransition,
   leavesOf,
   lineage,
+  maxAlways,
   type Params,
   type Transition,
   transitionsOf,
@@ -44,6 +48,25 @@ export interface CompiledMachine<Context, Event extends { readonly type: string 
   isFinal(state: StateNumber): boolean
 }
 
+/** The object that a compiled machine works on: the machine's input if it is an owner (`methods-of.ts`), or else its context. */
+type OwnerOf<Machine extends AnyStateMachine> =
+  ContextFrom<Machine> extends Owned<infer Owner> ? Owner : ContextFrom<Machine>
+
+/** The handling of one event by a compiled machine. */
+export interface WatchedStep {
+  readonly machine: string
+  readonly from: string
+  to: string
+  /** The event's transition and the `always` transitions after it; empty if the event was ignored. */
+  readonly transitions: Transition[]
+}
+
+/**
+ * `zoospec shell` listens to the steps of all compiled machines. It gets each step before the actions run, so a step comes before
+ * those that it causes. `to` and `transitions` are filled in afterwards.
+ */
+export const stepWatch: { listener: ((step: WatchedStep) => void) | undefined } = { listener: undefined }
+
 /** Runs a guard or an action. */
 type Call = (context: object, event: unknown) => unknown
 
@@ -60,8 +83,9 @@ export const compiledMachines = new WeakMap<AnyStateMachine, object>()
 /** Compiles a machine. Throws a {@link CompileError} that names an unsupported feature. */
 export function compile<Machine extends AnyStateMachine>(
   machine: Machine,
-): CompiledMachine<ContextFrom<Machine>, EventFrom<Machine>> {
-  const leaves = leavesOf(machine.root, (node) => refuseUncompiled(node))
+  engine: Engine = engineOfProcess,
+): CompiledMachine<OwnerOf<Machine>, EventFrom<Machine>> {
+  const leaves = leavesOf(machine.root, (node) => refuseUncompiled(node, /* mayHaveAlways */ true))
   const numbers = new Map(leaves.map((leaf, number) => [leaf, number]))
   const names = leaves.map((leaf) => leaf.path.join('.'))
   const byName = new Map(names.map((name, number) => [name, number]))
@@ -80,6 +104,11 @@ export function compile<Machine extends AnyStateMachine>(
     )
   const others = tables.get('*') ?? leaves.map(() => [])
   tables.delete('*')
+  const eventless = leaves.map((leaf) =>
+    (isEnd(leaf) ? [] : lineage(leaf))
+      .flatMap((node) => node.always ?? [])
+      .map((transition) => compileTransition(machine, leaf, transition, numbers)),
+  )
 
   const initialLeaf = descend(machine.root)
   const initial = numberOf(numbers, initialLeaf)
@@ -89,26 +118,54 @@ export function compile<Machine extends AnyStateMachine>(
   function select(state: StateNumber, context: object, event: { readonly type: string }): Row | undefined {
     const rows = (tables.get(event.type) ?? others)[state]
     if (rows === undefined || finals[state]) return undefined
-    for (const row of rows) {
-      if (row.check === undefined || row.check(context, event)) return row
-      transitionWatch.declined?.(row.definition)
-    }
-    return undefined
+    return findEnabled(rows, context, event) ?? findEnabled(eventless[state]!, context, event)
   }
 
-  const compiled: CompiledMachine<ContextFrom<Machine>, EventFrom<Machine>> = {
+  /** Takes a transition, and then `always` transitions until none is enabled or one stays in its state. */
+  function take(
+    first: Row | undefined,
+    from: StateNumber,
+    context: object,
+    event: unknown,
+    taken?: Transition[],
+  ) {
+    let state = from
+    for (let row = first, turns = 0; row !== undefined; turns++) {
+      if (turns > maxAlways) throw new CompileError(`${machine.id}: \`always\` goes round at ${names[state]}`)
+      for (const call of row.run) call(context, event)
+      transitionWatch.observer?.(row.definition)
+      taken?.push(row.definition)
+      if (row.target === state && row.definition.eventType === '') break
+      state = row.target
+      row = findEnabled(eventless[state]!, context, event)
+    }
+    return state
+  }
+
+  const run: ReturnType<typeof stepOnActors> =
+    engine === 'xstate'
+      ? stepOnActors(machine, leaves, contextBuilder(machine))
+      : (state, context, event, taken) => take(select(state, context, event), state, context, event, taken)
+
+  const compiled: CompiledMachine<object, { readonly type: string }> = {
     id: machine.id,
     initial,
     start(context, event) {
       for (const call of entering) call(context, event)
-      return initial
+      return take(findEnabled(eventless[initial]!, context, event), initial, context, event)
     },
     step(state, context, event) {
-      const row = select(state, context, event)
-      if (row === undefined) return state
-      for (const call of row.run) call(context, event)
-      transitionWatch.observer?.(row.definition)
-      return row.target
+      if (stepWatch.listener === undefined) return run(state, context, event)
+      const step: WatchedStep = {
+        machine: machine.id,
+        from: names[state]!,
+        to: names[state]!,
+        transitions: [],
+      }
+      stepWatch.listener(step)
+      const after = run(state, context, event, step.transitions)
+      step.to = names[after]!
+      return after
     },
     can: (state, context, event) => select(state, context, event) !== undefined,
     stateName(state) {
@@ -130,7 +187,21 @@ export function compile<Machine extends AnyStateMachine>(
     isFinal: (state) => finals[state] === true,
   }
   compiledMachines.set(machine, compiled)
-  return compiled
+  return compiled as CompiledMachine<OwnerOf<Machine>, EventFrom<Machine>>
+}
+
+/** The first transition whose guard holds. */
+function findEnabled(rows: readonly Row[], context: object, event: unknown): Row | undefined {
+  for (const row of rows) {
+    if (row.check === undefined || row.check(context, event)) return row
+    transitionWatch.declined?.(row.definition)
+  }
+  return undefined
+}
+
+/** Turns the object that a compiled machine works on into the context that its xstate functions expect. */
+function contextBuilder(machine: AnyStateMachine): (object: object) => object {
+  return machine.config.context === fromInput ? (input) => fromInput({ input }) : (context) => context
 }
 
 function compileTransition(
@@ -143,7 +214,7 @@ function compileTransition(
   const guard = guardOf(machine, transition, leaf)
   return {
     definition: transition,
-    check: guard && bindCall(guard.call as XstateFunction, guard.params),
+    check: guard && bindCall(machine, guard.call as XstateFunction, guard.params),
     run: actionCalls(machine, actions, transition.source),
     target: numberOf(numbers, after),
   }
@@ -156,20 +227,21 @@ function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: 
         `${at.id}: action ${type} is one of xstate's own; implementation actions change the context in place`,
       )
     }
-    return bindCall(call as XstateFunction, params)
+    return bindCall(machine, call as XstateFunction, params)
   })
 }
 
-/** A guard or an action in xstate's form. `method`: the context's method that it calls (`methodsOf`). */
+/** A guard or an action in xstate's form. `method`: the owner's method that it calls (`methodsOf`). */
 interface XstateFunction {
   (args: { readonly context: object; readonly event: unknown }, params: Params): unknown
   readonly method?: string
 }
 
 /** Finds a method once for each class of contexts: a lookup by name in each call would slow down every request. */
-function bindCall(given: XstateFunction, params: Params): Call {
+function bindCall(machine: AnyStateMachine, given: XstateFunction, params: Params): Call {
   const { method: name } = given
-  if (name === undefined) return (context, event) => given({ context, event }, params)
+  const buildContext = contextBuilder(machine)
+  if (name === undefined) return (context, event) => given({ context: buildContext(context), event }, params)
   let known: unknown
   let method: (this: object, event: unknown) => unknown
   return (context, event) => {

@@ -21,6 +21,9 @@ export const transitionWatch: Record<
   declined: undefined,
 }
 
+/** How many `always` transitions may follow one event. More are taken for an endless loop. */
+export const maxAlways = 100
+
 /** A leaf state's path as xstate's nested value. */
 export const stateValueOf = ([outer = '', ...inner]: readonly string[]): StateValue =>
   inner.length === 0 ? outer : { [outer]: stateValueOf(inner) }

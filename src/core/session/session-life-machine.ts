@@ -6,7 +6,7 @@
  * OVERDUE means that the timeout has passed. Before the creation is committed, it only postpones the expiry.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 
 /** The actions on the current session. */
 export interface LifeContext {
@@ -30,14 +30,11 @@ export type LifeEvent =
   /** The `closeSession` is committed. */
   | { type: 'ENDED' }
 
-export const sessionLifeMachine = setup({
-  types: { context: {} as LifeContext, events: {} as LifeEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<LifeContext, LifeEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).createMachine({
   id: 'sessionLife',
   initial: 'opening',
-  context: {} as LifeContext,
+  context: fromInput,
   states: {
     // The session has an id, but its creation is not committed: no client can use it.
     opening: {

@@ -6,7 +6,7 @@
  * table never gets CHILDREN_CHANGED, and the child table gets CHANGED only for a deletion.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../machine/methods-of.js'
+import { fromInput, methodsOf } from '../machine/methods-of.js'
 
 /** The actions on the current watch. */
 export interface WatchContext {
@@ -30,14 +30,11 @@ export type WatchEvent =
   /** The client removes it, or the connection has closed. */
   | { type: 'REMOVE' }
 
-export const watchEntryMachine = setup({
-  types: { context: {} as WatchContext, events: {} as WatchEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<WatchContext, WatchEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const watchEntryMachine = setup(methodsOf<WatchContext, WatchEvent>()).createMachine({
   id: 'watch',
   initial: 'absent',
-  context: {} as WatchContext,
+  context: fromInput,
   states: {
     absent: {
       on: {

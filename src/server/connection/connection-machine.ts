@@ -5,7 +5,7 @@
  * `ClientSessions` implements the guards and actions. Ordinary requests are no events of this machine.
  */
 import { setup } from 'xstate'
-import { hostMethodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, hostMethodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine, for any of a server's connections. */
 export interface ConnectionHost<Connection> {
@@ -68,14 +68,11 @@ export type ConnectionEvent =
   /** The socket has closed. */
   | { type: 'LOST' }
 
-export const connectionMachine = setup({
-  types: { context: {} as HostedConnection, events: {} as ConnectionEvent },
-  // The context is a connection. Each guard or action calls its host's method of the same name.
-  ...hostMethodsOf<HostedConnection, ConnectionEvent>(),
-}).createMachine({
+// The input is a connection. Each guard or action calls its host's method of the same name.
+export const connectionMachine = setup(hostMethodsOf<HostedConnection, ConnectionEvent>()).createMachine({
   id: 'connection',
   initial: 'awaitingHandshake',
-  context: {} as HostedConnection,
+  context: fromInput,
   states: {
     awaitingHandshake: {
       on: {

@@ -1,6 +1,6 @@
 /** The state machine of a member of an ensemble: it looks for a leader, leads or learns, and looks again. */
 import { setup } from 'xstate'
-import { methodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, methodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine. */
 export interface MemberContext {
@@ -43,13 +43,11 @@ export type MemberEvent =
   /** Everything is dropped, as in a crash. */
   | { type: 'KILL' }
 
-export const memberMachine = setup({
-  types: { context: {} as MemberContext, events: {} as MemberEvent },
-  ...methodsOf<MemberContext, MemberEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const memberMachine = setup(methodsOf<MemberContext, MemberEvent>()).createMachine({
   id: 'member',
   initial: 'withoutLeader',
-  context: {} as MemberContext,
+  context: fromInput,
   on: { KILL: { target: '.stopped', meta: { rule: 'ENSEMBLE-30' } } },
   states: {
     withoutLeader: {

@@ -289,8 +289,7 @@ function electionInput(event: ElectionEvent, before: string): ElectionInput {
     case 'ESTABLISHED':
       return { type: 'ESTABLISHED', peerEpoch: Number(event.peerEpoch) }
     default:
-      // COUNT and DECIDE are raised within another event's step.
-      return { type: event.type as 'RESEND' | 'SETTLE' }
+      return { type: event.type }
   }
 }
 

@@ -10,7 +10,7 @@
  * the backlog.
  */
 import { setup } from 'xstate'
-import { methodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, methodsOf } from '../../core/machine/methods-of.js'
 import type { Client } from '../pipeline/session-order.js'
 
 export interface FlowEvent {
@@ -26,14 +26,11 @@ type Action = 'enqueue' | 'dequeue' | 'retry' | 'logCause' | 'recordWait'
 export type FlowHost = Record<Condition | Timeout, (event: FlowEvent) => boolean> &
   Record<Action | Eviction, (event: FlowEvent) => void>
 
-export const flowMachine = setup({
-  types: { context: {} as FlowHost, events: {} as FlowEvent },
-  // Each guard or action calls the context's method of the same name.
-  ...methodsOf<FlowHost, FlowEvent>(),
-}).createMachine({
+// Each guard or action calls the input's method of the same name.
+export const flowMachine = setup(methodsOf<FlowHost, FlowEvent>()).createMachine({
   id: 'flow',
   initial: 'flowing',
-  context: {} as FlowHost,
+  context: fromInput,
   states: {
     flowing: {
       on: {

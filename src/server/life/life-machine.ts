@@ -1,5 +1,6 @@
 /** The state machine of a standalone server: recovers, serves, and stops without losing acknowledged writes. */
 import { setup } from 'xstate'
+import { fromInput, type OwnerTypes } from '../../core/machine/methods-of.js'
 
 /** The actions of the machine. */
 export interface LifeContext {
@@ -17,20 +18,20 @@ export type LifeEvent =
   | { type: 'FAIL' }
 
 export const lifeMachine = setup({
-  types: { context: {} as LifeContext, events: {} as LifeEvent },
+  types: {} as OwnerTypes<LifeContext, LifeEvent>,
   actions: {
-    announceRecovering: ({ context }) => context.announce('recovering'),
-    announceServing: ({ context }) => context.announce('serving'),
-    announceStopping: ({ context }) => context.announce('stopping'),
-    announceStopped: ({ context }) => context.announce('stopped'),
-    refuseNewConnections: ({ context }) => context.refuseNewConnections(),
-    closeConnections: ({ context }) => context.closeConnections(),
-    reportFailure: ({ context }) => context.reportFailure(),
+    announceRecovering: ({ context }) => context.owner.announce('recovering'),
+    announceServing: ({ context }) => context.owner.announce('serving'),
+    announceStopping: ({ context }) => context.owner.announce('stopping'),
+    announceStopped: ({ context }) => context.owner.announce('stopped'),
+    refuseNewConnections: ({ context }) => context.owner.refuseNewConnections(),
+    closeConnections: ({ context }) => context.owner.closeConnections(),
+    reportFailure: ({ context }) => context.owner.reportFailure(),
   },
 }).createMachine({
   id: 'server',
   initial: 'starting',
-  context: {} as LifeContext,
+  context: fromInput,
   states: {
     starting: {
       on: {

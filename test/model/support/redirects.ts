@@ -34,7 +34,7 @@ export async function findUnnoticed(
       const [target] = definition.target ?? []
       if (target === undefined) continue
       const runs = intact.filter(({ taken }) => taken.has(definition))
-      const name = `${definition.source.id}: ${event} #${turn}`
+      const name = `${definition.source.id}: ${event || 'always'} #${turn}`
       // Otherwise a probe that varies by itself would notice every redirect.
       if (await isNoticed(definition, target, runs.slice(0, 1)))
         throw new Error(`${name} differs with its own target`)
