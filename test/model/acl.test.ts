@@ -33,6 +33,7 @@ import {
   withTls,
 } from './acl/samples.js'
 import { askServer, situations } from './acl/situations.js'
+import { assertPrograms } from './support/assert-programs.js'
 import { follow } from './support/followed-machine.js'
 import { type Action, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -170,10 +171,8 @@ test.serial('ACL-23, ACL-24, ACL-40 to ACL-47: random lists and ids get the spec
   t.pass()
 })
 
-test.serial('ACL-44, ACL-60, ACL-61: random programs get the spec’s replies and notifications', (t) => {
-  fc.assert(fc.property(fc.constantFrom(...setups), programs, play), {
-    numRuns: runs(500),
-    includeErrorInReport: true,
-  })
+test.serial('ACL-44, ACL-60, ACL-61: random programs get the spec’s replies and notifications', async (t) => {
+  const withSetups = fc.record({ setup: fc.constantFrom(...setups), commands: programs })
+  await assertPrograms(withSetups, ({ setup, commands }) => play(setup, commands), { numRuns: runs(500) })
   t.pass()
 })

@@ -27,6 +27,7 @@ import {
   type ServerProgram,
   Servers,
 } from './broadcast/servers.js'
+import { assertPrograms } from './support/assert-programs.js'
 
 // Only the paths count for the coverage, so it doesn't depend on the seed.
 
@@ -64,8 +65,8 @@ test.serial(
   'BROADCAST-70 to BROADCAST-85: the spec accepts the traces of servers that take generated commands',
   async (t) => {
     const examples = serverExamples.map((program): [ServerProgram] => [program])
-    const property = fc.asyncProperty(serverPrograms, checkProgram)
-    await t.notThrowsAsync(fc.assert(property, { examples, numRuns: examples.length + runs(30) }))
+    const numRuns = examples.length + runs(30)
+    await t.notThrowsAsync(assertPrograms(serverPrograms, checkProgram, { examples, numRuns }))
   },
 )
 
@@ -85,21 +86,26 @@ test.serial(
   },
 )
 
-test.serial('BROADCAST-21 to BROADCAST-66: a leader behaves as the spec on generated commands', (t) => {
-  const property = fc.property(
+test.serial('BROADCAST-21 to BROADCAST-66: a leader behaves as the spec on generated commands', async (t) => {
+  await assertPrograms(
     leaderPrograms,
-    ({ setup, commands }) => void compareCommands(leaderRole, setup, commands),
+    ({ setup, commands }) => compareCommands(leaderRole, setup, commands),
+    { numRuns: runs(2500) },
   )
-  t.notThrows(() => fc.assert(property, { numRuns: runs(2500) }))
+  t.pass()
 })
 
-test.serial('BROADCAST-20 to BROADCAST-66: a learner behaves as the spec on generated commands', (t) => {
-  const property = fc.property(
-    learnerPrograms,
-    ({ setup, commands }) => void compareCommands(learnerRole, setup, commands),
-  )
-  t.notThrows(() => fc.assert(property, { numRuns: runs(7500) }))
-})
+test.serial(
+  'BROADCAST-20 to BROADCAST-66: a learner behaves as the spec on generated commands',
+  async (t) => {
+    await assertPrograms(
+      learnerPrograms,
+      ({ setup, commands }) => compareCommands(learnerRole, setup, commands),
+      { numRuns: runs(7500) },
+    )
+    t.pass()
+  },
+)
 
 test.serial(
   'BROADCAST-50, BROADCAST-70 to BROADCAST-85: the spec accepts the traces of servers with clients and faults',

@@ -31,6 +31,7 @@ import { portProgram } from './election/port-commands.js'
 import { compareSilences, silences } from './election/silent-voters.js'
 import { findPaths } from './election/spec-paths.js'
 import { ProgramCoverage } from './election/spec-server.js'
+import { assertPrograms } from './support/assert-programs.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
 /** All others vote for the last of them. Chance rarely lets a server hear from four others before it decides. */
@@ -40,8 +41,8 @@ const unanimous = (ensemble: Program['ensemble'], others: readonly number[]): [P
 }
 
 test.serial('each transition of the server cites the rule of its counterpart in the spec', (t) => {
-  // The server has events where the spec has `always`, and starts by LOOK.
-  const renamed: Readonly<Record<string, string>> = { COUNT: '', DECIDE: '', START: 'LOOK' }
+  // The server starts by LOOK.
+  const renamed: Readonly<Record<string, string>> = { START: 'LOOK' }
   const [own, spec] = [electionMachine, specMachine].map((machine) =>
     transitionsOf(machine).map(({ source, event, turn, rules }) =>
       [source, renamed[event] ?? event, turn, ...rules].join(' '),
@@ -60,16 +61,13 @@ test.serial('each transition of the server cites the rule of its counterpart in 
 
 test.serial(
   'ELECTION-35, ELECTION-44, ELECTION-48, ELECTION-49, ELECTION-77: quorums, deadlines and desertions are the spec’s',
-  (t) => {
+  async (t) => {
     const coverage = new ProgramCoverage()
     const alone = { quorums: [majority([1])], observers: [] }
-    fc.assert(
-      fc.property(aimedProgram, (program) => compareVotes(program, coverage)),
-      {
-        numRuns: runs(7500),
-        examples: [unanimous(alone, []), unanimous(three, [2, 3]), unanimous(five, [2, 3, 4, 5])],
-      },
-    )
+    await assertPrograms(aimedProgram, (program) => compareVotes(program, coverage), {
+      numRuns: runs(7500),
+      examples: [unanimous(alone, []), unanimous(three, [2, 3]), unanimous(five, [2, 3, 4, 5])],
+    })
     t.true(coverage.early.has(0) && coverage.early.has(2) && coverage.early.has(4), 'ELECTION-49')
     t.true(coverage.desertions > 0, 'ELECTION-48')
   },
@@ -78,7 +76,7 @@ test.serial(
 test.serial(
   'ELECTION-70 to ELECTION-76, ELECTION-79: connections are opened, kept and closed by the rules',
   async (t) => {
-    await fc.assert(fc.asyncProperty(portProgram, comparePort), { numRuns: runs(3000) })
+    await assertPrograms(portProgram, comparePort, { numRuns: runs(3000) })
     t.deepEqual([...peerStates], ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'])
   },
 )
@@ -124,17 +122,16 @@ test.serial(
 test.serial(
   'ELECTION-38, ELECTION-63: a member sends what the spec sends, and repeats it only where that helps',
   async (t) => {
-    const compared = fc.asyncProperty(memberProgram, (program) =>
-      compareMember(program, new ProgramCoverage()),
-    )
-    await t.notThrowsAsync(fc.assert(compared, { numRuns: runs(750) }))
+    const compare = (program: Program) => compareMember(program, new ProgramCoverage())
+    await t.notThrowsAsync(assertPrograms(memberProgram, compare, { numRuns: runs(750) }))
   },
 )
 
 test.serial(
   'ELECTION-20 to ELECTION-62: state, vote, round and messages are the spec’s after every event',
-  (t) => {
-    const compared = fc.property(anyProgram, (program) => compareVotes(program, new ProgramCoverage()))
-    t.notThrows(() => fc.assert(compared, { numRuns: Number(process.env['COMPARE_RUNS'] ?? runs(5000)) }))
+  async (t) => {
+    const compare = (program: Program) => compareVotes(program, new ProgramCoverage())
+    const numRuns = Number(process.env['COMPARE_RUNS'] ?? runs(5000))
+    await t.notThrowsAsync(assertPrograms(anyProgram, compare, { numRuns }))
   },
 )

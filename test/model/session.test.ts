@@ -21,6 +21,7 @@ import {
   regressions,
 } from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
+import { assertPrograms } from './support/assert-programs.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
@@ -82,10 +83,8 @@ test.serial(
   async (t) => {
     t.timeout(300_000)
     const coverage = new TransitionCoverage()
-    await fc.assert(
-      fc.asyncProperty(programs, (program) => compare(program, coverage)),
-      { numRuns: Number(process.env['COMPARE_RUNS'] ?? runs(250)), includeErrorInReport: true },
-    )
+    const numRuns = Number(process.env['COMPARE_RUNS'] ?? runs(250))
+    await assertPrograms(programs, (program) => compare(program, coverage), { numRuns })
     t.pass()
   },
 )

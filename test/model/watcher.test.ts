@@ -12,6 +12,7 @@ import { watchTablesMachine } from '../../spec/watcher/watch-tables-machine.js'
 import type { Watches } from '../../spec/watcher/watcher-model.js'
 import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
 import { runs } from '../support/runs.js'
+import { assertPrograms } from './support/assert-programs.js'
 import { type Action, connect, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 import { serviceOverMachine } from './watcher/machine-service.js'
@@ -39,21 +40,21 @@ test.serial(
 const service = serviceOverMachine(new TransitionCoverage())
 /** WATCHER-53: the server with `release=3.9`, and without. */
 const releases = fc.constantFrom(...Object.values(releaseSettings))
-const agree = (actions: readonly Action[], release: object): void =>
-  play(new Lockstep(service, { ...defaultSettings, ...release }), [connect('a'), connect('b'), ...actions])
+const agree = ({ commands, release }: { commands: readonly Action[]; release: object }): void =>
+  play(new Lockstep(service, { ...defaultSettings, ...release }), [connect('a'), connect('b'), ...commands])
 
 test.serial(
   'WATCHER-35, WATCHER-40, WATCHER-53, WATCHER-54, WATCHER-60: random programs get the spec’s notifications, in its order',
-  (t) => {
-    fc.assert(fc.property(programs, releases, agree), { numRuns: runs(600), includeErrorInReport: true })
+  async (t) => {
+    await assertPrograms(fc.record({ commands: programs, release: releases }), agree, { numRuns: runs(600) })
     t.pass()
   },
 )
 
 test.serial(
   'WATCHER-35, WATCHER-82: many watchers of a path, and many paths of a watcher, are as in the spec',
-  (t) => {
-    fc.assert(fc.property(crowds, releases, agree), { numRuns: runs(15), includeErrorInReport: true })
+  async (t) => {
+    await assertPrograms(fc.record({ commands: crowds, release: releases }), agree, { numRuns: runs(15) })
     t.pass()
   },
 )
