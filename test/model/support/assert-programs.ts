@@ -43,8 +43,7 @@ async function deleteCommands<Generated extends Program>(
 ): Promise<{ readonly program: Generated; readonly error: unknown }> {
   let shortest = { program, error }
   for (let at = commandsOf(program).length - 1; at >= 0; at--) {
-    const commands = commandsOf(shortest.program).toSpliced(at, 1)
-    const shorter = (Array.isArray(program) ? commands : { ...(program as object), commands }) as Generated
+    const shorter = withoutCommand(shortest.program, at) as Generated
     try {
       await run(shorter)
     } catch (other) {
@@ -54,6 +53,11 @@ async function deleteCommands<Generated extends Program>(
   }
   // One deletion can make a later command unnecessary too.
   return shortest.program === program ? shortest : deleteCommands(shortest.program, shortest.error, run)
+}
+
+function withoutCommand(program: Program, at: number): Program {
+  const commands = commandsOf(program).toSpliced(at, 1)
+  return 'commands' in program ? { ...program, commands } : commands
 }
 
 export const commandsOf = (program: Program): readonly unknown[] =>
