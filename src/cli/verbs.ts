@@ -13,6 +13,11 @@ const groups = {
       'watch ZooKeeper at work and read its rules, in a browser',
       () => import('./explore/explore-verb.js'),
     ),
+    verb(
+      'shell',
+      "run zkCli.sh's commands on any ZooKeeper, or watch the machines of three servers",
+      () => import('./shell/shell-verb.js'),
+    ),
     verb('explain', 'look up a rule, error, operation or message', () => import('./explain.js')),
     verb('diagrams', 'draw the state machines', () => import('./diagrams.js')),
   ],

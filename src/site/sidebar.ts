@@ -28,6 +28,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
         'log-messages',
         'more-diagrams',
         'exploring',
+        'shell',
       ],
     },
     {

@@ -41,6 +41,7 @@ export const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
   ['concepts', 'Concepts'],
+  ['shell', 'The shell'],
   ['how-servers-agree', 'How servers agree'],
   ['zab-on-one-sheet', 'Zab on one sheet'],
   ['why-writes-are-safe', 'Why writes are safe'],

@@ -11,7 +11,7 @@ import {
   readResult,
   readWatcherEvent,
 } from '../../core/wire/index.js'
-import type { ClientEvents, ClientHost, SessionOptions } from '../client-host.js'
+import type { ClientEvents, ClientHost, Identity, SessionOptions } from '../client-host.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
@@ -69,12 +69,14 @@ export class SessionConnection implements SessionContext, LoginHost {
   private awaitsLease = false
   private readonly login: ServerLogin
   private readonly search: WritableSearch
+  private readonly identities: Identity[]
 
   constructor(
     private readonly host: ClientHost,
     private readonly events: ClientEvents,
     private readonly options: SessionOptions,
   ) {
+    this.identities = [...options.identities]
     this.handshake = new SessionHandshake(options)
     this.timer = new LateTimer(host)
     this.lease = new SessionLease(host)
@@ -129,7 +131,7 @@ export class SessionConnection implements SessionContext, LoginHost {
    * CLIENT-57: whether the client names its ensemble. A handshake then proves nothing: a wrong ensemble disconnects only later.
    */
   private get namesEnsemble(): boolean {
-    return this.options.identities.some(({ scheme }) => scheme === 'ensemble')
+    return this.identities.some(({ scheme }) => scheme === 'ensemble')
   }
 
   // From the application
@@ -143,6 +145,12 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (this.isConnected) this.sendWaiting()
     else if (this.isReadOnly) this.sendReads()
     else if (this.isClosed) this.requests.failAll(this.endedBy, this.failure)
+  }
+
+  /** CLIENT-18: adds an identity to this connection and to all later ones. The client closes if a server rejects it. */
+  addIdentity(identity: Identity): void {
+    this.identities.push(identity)
+    if ((this.isConnected || this.isReadOnly) && !this.login.isPending) this.sendIdentity(identity)
   }
 
   /** @returns whether the request was not sent yet, and never will be */
@@ -236,9 +244,12 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** Identities come first: without them a watch may fire unheard (WATCHER-39). */
   setWatches(): void {
     if (this.login.isPending) return this.login.begin(this.host.server)
-    for (const { scheme, credentials } of this.options.identities)
-      this.writer.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
+    for (const identity of this.identities) this.sendIdentity(identity)
     this.writer.writeWatches(this.events.watches(), this.lastZxid)
+  }
+
+  private sendIdentity({ scheme, credentials }: Identity): void {
+    this.writer.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
   }
 
   sendWaiting(): void {

@@ -5,6 +5,10 @@ import type { Request } from '../../../spec/vocabulary/index.js'
 export interface WatchedLists {
   readonly persistent: readonly string[]
   readonly recursive: readonly string[]
+  /** One-time watches, which only `zoospec shell` sets. */
+  readonly data?: readonly string[]
+  readonly exist?: readonly string[]
+  readonly child?: readonly string[]
 }
 
 const none: readonly string[] = []
@@ -14,25 +18,27 @@ const none: readonly string[] = []
  * @param maxListLength how many bytes of paths a frame may have
  */
 export function setWatches(
-  { persistent, recursive }: WatchedLists,
+  { persistent, recursive, data = none, exist = none, child = none }: WatchedLists,
   relativeZxid: bigint,
   maxListLength: number,
 ): readonly Request[] {
-  const request = (
-    persistentWatches: readonly string[],
-    persistentRecursiveWatches: readonly string[],
-  ): Request => ({
+  const empty = {
     op: 'setWatches2',
     relativeZxid,
     dataWatches: none,
     existWatches: none,
     childWatches: none,
-    persistentWatches,
-    persistentRecursiveWatches,
-  })
+    persistentWatches: none,
+    persistentRecursiveWatches: none,
+  } as const
+  const requests = (field: keyof typeof empty, paths: readonly string[]): Request[] =>
+    inBatches(paths, maxListLength).map((batch) => ({ ...empty, [field]: batch }))
   return [
-    ...inBatches(persistent, maxListLength).map((paths) => request(paths, none)),
-    ...inBatches(recursive, maxListLength).map((paths) => request(none, paths)),
+    ...requests('dataWatches', data),
+    ...requests('existWatches', exist),
+    ...requests('childWatches', child),
+    ...requests('persistentWatches', persistent),
+    ...requests('persistentRecursiveWatches', recursive),
   ]
 }
 

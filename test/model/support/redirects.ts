@@ -66,7 +66,7 @@ async function isNoticed(transition: Transition, target: AnyStateNode, runs: Run
 }
 
 /** Replaces the tables that the server runs. @returns the function that restores them */
-function redirect(transition: Transition, other: AnyStateNode): () => void {
+export function redirect(transition: Transition, other: AnyStateNode): () => void {
   const {
     target,
     source: { machine },
