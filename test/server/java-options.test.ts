@@ -2,11 +2,8 @@
 // runner: computes
 import test from 'ava'
 import { ConfigError } from '../../src/server/config/config-error.js'
-import {
-  type Environment,
-  linesOfJavaOptions,
-  sourceScripts,
-} from '../../src/server/config/environment/java-options.js'
+import { type Environment, linesOfJavaOptions } from '../../src/server/config/environment/java-options.js'
+import { sourceScripts } from '../../src/server/config/environment/start-scripts.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 
 /** The options that count, as lines of `zoo.cfg`. */
@@ -153,8 +150,10 @@ test('java.env: text that doesn’t run, or that only a shell can evaluate, is n
 })
 
 test('java.env: a file that it includes is read, and later scripts override earlier ones', (t) => {
-  const included = (file: string) =>
-    file === '/conf/more.env' ? 'JVMFLAGS=-Dzookeeper.snapCount=7' : undefined
+  const included = {
+    read: (file: string) => (file === '/conf/more.env' ? 'JVMFLAGS=-Dzookeeper.snapCount=7' : undefined),
+    list: () => [],
+  }
   const script = { name: 'java.env', text: '. "$ZOOCFGDIR/more.env"' }
   t.is(sourceScripts({}, '/conf', [script], included).environment['JVMFLAGS'], '-Dzookeeper.snapCount=7')
   t.deepEqual(options({}, 'JVMFLAGS=-Dzookeeper.snapCount=7', 'JVMFLAGS=-Dzookeeper.snapCount=8'), [

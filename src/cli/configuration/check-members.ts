@@ -13,6 +13,7 @@ import { previewRecovery } from '../../server/io/disk/preview-recovery.js'
 import { readSid } from '../../server/io/member.js'
 import { foldersOf } from '../../server/storage/folders.js'
 import { findGivenSid } from '../serve/container-files.js'
+import { withFileValues } from '../serve/variable-files.js'
 
 /**
  * Throws ConfigError or StorageError if the member wouldn't start.
@@ -28,7 +29,7 @@ export function checkMembers(
   const dataDir = resolve(config.dataDir)
   const hasMyid = existsSync(join(dataDir, 'myid'))
   const hasData = existsSync(foldersOf(dataDir, null).snapshots)
-  let sid = hasMyid ? undefined : findGivenSid(environment, ensemble)
+  let sid = hasMyid ? undefined : findGivenSid(withFileValues(environment), ensemble)
   try {
     sid ??= readSid(dataDir, ensemble, membersFile, file)
   } catch (error) {

@@ -1,15 +1,11 @@
 /** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
 import { ConfigError } from '../../server/config/config-error.js'
-import { ownNumber } from '../../server/config/environment/container-variables.js'
+import { type Environment, ownNumber } from '../../server/config/environment/container-variables.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import {
-  type Environment,
-  type SourcedEnvironment,
-  sourceScripts,
-} from '../../server/config/environment/java-options.js'
+import { type SourcedEnvironment, sourceScripts } from '../../server/config/environment/start-scripts.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { withOwner } from '../../server/io/disk/file-owners.js'
 import { reasonOf } from '../../server/storage/errors.js'
@@ -85,7 +81,20 @@ function sourceFirst(
   const scripts = scriptsOf(folder)
     .filter(isFile)
     .map((name) => ({ name, text: read(name) }))
-  return sourceScripts(environment, folder, scripts, (name) => (isFile(name) ? read(name) : undefined))
+  return sourceScripts(environment, folder, scripts, {
+    read: (name) => (isFile(name) ? read(name) : undefined),
+    list: listNames,
+  })
+}
+
+function listNames(directory: string): readonly string[] {
+  try {
+    return existsSync(directory) ? readdirSync(directory).sort() : []
+  } catch (error) {
+    throw new ConfigError(
+      `${directory} can't be listed (${reasonOf(withOwner(error))}); its scripts may restrict access, so let this user read it`,
+    )
+  }
 }
 
 /** Apache's scripts read no other files either, and a pipe would never end. */

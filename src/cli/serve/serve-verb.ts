@@ -21,6 +21,7 @@ import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Arguments } from '../arguments/syntax.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
 import { serverSettings } from './server-settings.js'
+import { withFileValues } from './variable-files.js'
 
 const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
 
@@ -141,7 +142,7 @@ function takeOwnLine(
   logger: Logger,
 ): bigint {
   const dataDir = resolve(config.dataDir)
-  writeMyid(process.env, dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
+  writeMyid(withFileValues(process.env), dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
   const sid = readSid(dataDir, ensemble, membersFile, file)
   const name = `server.${sid}`
   const about = {

@@ -1,4 +1,5 @@
 /** The settings of a server as `zoospec serve` finds them: in a `zoo.cfg`, in a container's variables, or the defaults. */
+import { existsSync } from 'node:fs'
 import {
   isConfigured,
   notesOnUnusedServers,
@@ -11,7 +12,6 @@ import {
   isOfKafka,
   linesOfJavaOptions,
   propertiesOfJavaOptions,
-  variablesOf,
 } from '../../server/config/environment/java-options.js'
 import {
   rejectUnusedKafkaOptions,
@@ -19,7 +19,7 @@ import {
 } from '../../server/config/environment/unused-restrictions.js'
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
 import { readText, withScripts } from './container-files.js'
-import { withFileValues, withOptionFiles } from './variable-files.js'
+import { readOptionFile, withFileValues } from './variable-files.js'
 
 interface ServerSettings extends ReadConfig {
   /** The same settings as a `zoo.cfg`, if they come from variables. */
@@ -28,9 +28,9 @@ interface ServerSettings extends ReadConfig {
 
 /** @param file `zoo.cfg`, if there is one. Throws {@link ConfigError}. */
 export function serverSettings(file: string | undefined, given: Environment): ServerSettings {
-  const { environment: sourced, places, warnings } = withScripts(withFileValues(given), file)
-  const environment = withOptionFiles(sourced, variablesOf(sourced, places, file))
-  const options = linesOfJavaOptions(environment, places, file)
+  const variables = withFileValues(given)
+  const { environment, places, warnings } = withScripts(variables, file)
+  const options = linesOfJavaOptions(environment, places, file, readOptionFile)
   const isOfImage = file === undefined && isConfigured(environment)
   const read: ServerSettings =
     file !== undefined
@@ -38,14 +38,18 @@ export function serverSettings(file: string | undefined, given: Environment): Se
       : isOfImage
         ? readEnvironment(environment, readText, options)
         : readDefaults(options)
-  read.config.javaProperties = propertiesOfJavaOptions(environment, places, file)
+  read.config.javaProperties = propertiesOfJavaOptions(environment, places, file, readOptionFile)
   if (!isOfImage) rejectUnusedVariables(environment, read, file ?? 'the defaults')
   const unused = [
-    ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read)),
-    ...(file === undefined ? [] : notesOnUnusedServers(given, read, file)),
+    ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read, readIfPresent)),
+    ...(file === undefined ? [] : notesOnUnusedServers(variables, read, file)),
   ]
   return { ...read, warnings: [...warnings, ...read.warnings, ...unused] }
 }
+
+/** A broker's file of options need not exist on this machine. */
+const readIfPresent = (file: string, variable: string) =>
+  existsSync(file) ? readOptionFile(file, variable) : ''
 
 /** Reads the file that `dynamicConfigFile` names. */
 const membersOf = (zooCfg: string) => (file: string) =>

@@ -1,38 +1,26 @@
-/** Replaces references to files in the start scripts' variables by their content, since a file may restrict access too. */
+/** Reads the files that the start scripts' variables refer to, since such a file may restrict access too. */
 import { type Environment, variables } from '../../server/config/environment/container-variables.js'
+import type { ReadOptionFile } from '../../server/config/environment/split-options.js'
 import { readText } from './container-files.js'
+
+/** The variables that Bitnami's image can take from a file, apart from those that set one key. */
+const otherVariables = [
+  /^(ALLOW_ANONYMOUS_LOGIN|JVMFLAGS)$/,
+  /^ZOO_(SERVERS|SERVER_ID|PEER_TYPE|LOG_LEVEL|HEAP_SIZE|HC_TIMEOUT|ENABLE_(QUORUM_)?AUTH)$/,
+  /^ZOO_((QUORUM_)?SERVER_(USERS|PASSWORDS)|(CLIENT|QUORUM_LEARNER)_(USER|PASSWORD))$/,
+  /^ZOO_TLS_(PORT_NUMBER|(QUORUM_)?CLIENT_AUTH|(CLIENT|QUORUM)_(ENABLE|(KEY|TRUST)STORE_(FILE|PASSWORD)))$/,
+]
 
 /** Bitnami's image takes the value of a variable NAME from the file in NAME_FILE. */
 export function withFileValues(given: Environment): Environment {
-  const switches = [
-    'ZOO_ENABLE_AUTH',
-    'ZOO_ENABLE_QUORUM_AUTH',
-    'ZOO_TLS_CLIENT_ENABLE',
-    'ZOO_TLS_QUORUM_ENABLE',
-  ]
-  const names = ['ALLOW_ANONYMOUS_LOGIN', 'JVMFLAGS', ...switches, ...Object.keys(variables)]
-  const values = names.flatMap((name) => {
-    const file = given[`${name}_FILE`]
-    if (!file) return []
-    const value = readText(file, `the variable ${name}_FILE names it`).trim()
-    return [[name, value] as const, [`${name}_FILE`, undefined] as const]
+  const values = Object.entries(given).flatMap(([reference, file]) => {
+    const name = /^(\w+)_FILE$/.exec(reference)?.[1] ?? ''
+    if (!file || !(name in variables || otherVariables.some((names) => names.test(name)))) return []
+    const value = readText(file, `the variable ${reference} names it`).trim()
+    return [[name, value] as const, [reference, undefined] as const]
   })
   return { ...given, ...Object.fromEntries(values) }
 }
 
-/** Java reads further options from `@FILE` and `-XX:VMOptionsFile=FILE`. @param names the variables with Java's options */
-export function withOptionFiles(given: Environment, names: readonly string[]): Environment {
-  const expand = (name: string, options: string, reference: RegExp) =>
-    options.replace(reference, (_, file: string) =>
-      readText(file, `${name} names it as a file of options for Java`)
-        .replace(/(^|\s)#.*/g, ' ')
-        .replace(/\\\r?\n\s*/g, ''),
-    )
-  const values = names.flatMap((name) => {
-    const options = given[name]
-    if (options === undefined) return []
-    const launched = expand(name, options, /(?<!\S)["']?@([^\s@"'][^\s"']*)["']?/g)
-    return [[name, expand(name, launched, /(?<!\S)["']?-XX:VMOptionsFile=([^\s"']+)["']?/g)] as const]
-  })
-  return { ...given, ...Object.fromEntries(values) }
-}
+export const readOptionFile: ReadOptionFile = (file, variable) =>
+  readText(file, `${variable} names it as a file of options for Java`)

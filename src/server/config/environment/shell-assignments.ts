@@ -2,6 +2,7 @@
  * Reads the assignments of a shell script, such as `java.env`, without running it. Commands and conditions are not evaluated;
  * they are returned, so that the caller can validate them.
  */
+import { ShellBlocks } from './shell-blocks.js'
 
 /** A statement that isn't an assignment, or depends on a condition, or an assignment with a part that only the shell can tell. */
 export interface OtherStatement {
@@ -32,18 +33,55 @@ interface Statement {
 }
 
 const assignment = /^([A-Za-z_]\w*)(\+?)=/
+const exporting = /^(export|readonly|declare|typeset)$/
+
+/** The variables of a shell, as far as they can be known without running it. */
+export class ShellVariables {
+  readonly values: Map<string, string>
+  /** The variables that a statement may have changed although we didn't evaluate it. */
+  readonly doubtful = new Set<string>()
+  /** For the variable of a `for` loop, the words of its list. */
+  readonly loops = new Map<string, readonly string[]>()
+
+  constructor(environment: Readonly<Record<string, string | undefined>>) {
+    this.values = new Map(Object.entries(environment) as [string, string][])
+  }
+
+  /** The text of `$NAME`. A doubtful list of options keeps its value, because the caller validates what may have been added. */
+  readonly expand = (name: string): string => {
+    const value = this.values.get(name) ?? (runtimeVariables.test(name) ? unknownText : '')
+    return this.doubtful.has(name) && !/(^|\s)-/.test(value) ? value + unknownText : value
+  }
+}
+
+/** A place where a script reads a file. */
+interface Inclusion {
+  readonly line: number
+  readonly text: string
+  /** The file's path, perhaps with wildcards or {@link unknownText}. */
+  readonly pattern: string
+  /** Whether the file's assignments take effect in any case. */
+  readonly isCertain: boolean
+  /** False if the script only takes the file's text as a value, as in `$(cat FILE)`. */
+  readonly isExecuted: boolean
+}
 
 /** The callbacks of {@link readAssignments}. */
 interface AssignmentEvents {
   assigned(name: string, line: number): void
-  /** The script includes another file; false if that can't be read. */
-  included(file: string): boolean
+  /** @returns false if there is no such file */
+  included(inclusion: Inclusion): boolean
 }
 
-/** Applies a script's assignments to `variables`. @returns all other statements */
+/**
+ * Applies a script's assignments to `variables`.
+ * @param mayNotRun whether the entire script depends on a condition
+ * @returns all other statements
+ */
 export function readAssignments(
   text: string,
-  variables: Map<string, string>,
+  variables: ShellVariables,
+  mayNotRun: boolean,
   events: AssignmentEvents,
 ): readonly OtherStatement[] {
   const { script, documents } = separateHereDocuments(text.replace(/\r\n?/g, '\n'))
@@ -52,28 +90,78 @@ export function readAssignments(
   })
   const blocks = new ShellBlocks()
   for (const { line, words, isConditional } of statementsOf(script, variables)) {
-    const text = words.map(({ raw }) => raw).join(' ')
-    const isCertain = blocks.enter(
-      words.map(({ raw }) => raw),
-      isConditional,
-    )
-    if (isCertain && /^(\.|source)$/.test(words[0]!.raw) && events.included(words[1]?.value ?? '')) continue
+    const written = words.map(({ raw }) => raw)
+    const text = written.join(' ')
+    const { isCertain, commands } = blocks.enter(written, isConditional || mayNotRun)
+    for (const file of findReadFiles(text, variables))
+      events.included({ line, text, isCertain: false, ...file })
+    const exist = commands
+      .flatMap((at) => findExecutedFiles(words.slice(at), variables))
+      .map((pattern) => events.included({ line, text, pattern, isCertain, isExecuted: true }))
+    if (exist.includes(true) && /^(\.|source)$/.test(written[0]!)) continue
     const assigned = isCertain ? assignedBy(words) : undefined
     const unread = words.map((word) => word.unread).join(' ')
     if (assigned === undefined) {
-      const values = words.flatMap(({ value }) => addedBy(value, variables))
+      const values = words.flatMap(({ value }) => addedBy(value, variables.values))
       others.push({ line, text, unread: [text, unread, ...values].join(' '), isPartlyRead: false })
+      markDoubtful(words, commands, variables)
       continue
     }
     if (assigned.some(({ value }) => value?.includes(unknownText)))
       others.push({ line, text, unread, isPartlyRead: true })
     for (const { name, value } of assigned) {
-      if (value === undefined) variables.delete(name)
-      else variables.set(name, value)
+      if (value === undefined) variables.values.delete(name)
+      else variables.values.set(name, value)
+      variables.doubtful.delete(name)
+      variables.loops.delete(name)
       events.assigned(name, line)
     }
   }
   return others
+}
+
+/** The files that a command runs, as in `. FILE`. Text that a command produces, as in `eval "$(…)"`, counts as an unknown file. */
+function findExecutedFiles(
+  [command, ...rest]: readonly Word[],
+  variables: ShellVariables,
+): readonly string[] {
+  if (/^(\.|source)$/.test(command!.value)) return expandPath(rest[0]?.raw ?? '', variables)
+  const isUnknown =
+    command!.value === 'eval'
+      ? rest.some(({ value }) => value.includes(unknownText) || /(^|[\s;&|])(\.|source)\s/.test(`${value} `))
+      : exporting.test(command!.value) && rest.some(({ value }) => value.startsWith(unknownText))
+  return isUnknown ? [unknownText] : []
+}
+
+/** The files that the command substitutions of a statement read, as in `$(cat FILE)` or `$(. FILE; echo "$A")`. */
+function findReadFiles(text: string, variables: ShellVariables) {
+  return [...text.matchAll(/(?:\$\(|`)\s*(?:<\s*|cat\s+|(\.|source)\s+)([^\s;&|)`]+)/g)].flatMap(
+    ([, command, path]) =>
+      expandPath(path!, variables).map((pattern) => ({ pattern, isExecuted: command !== undefined })),
+  )
+}
+
+/** The paths that a word stands for: one for each round, if it contains the variable of a loop. */
+function expandPath(written: string, variables: ShellVariables): readonly string[] {
+  const raw = written.replace(/^~(?=\/)/, '${HOME}')
+  const looping = [...raw.matchAll(/\$\{?(\w+)/g)].find(([, name]) => variables.loops.has(name!))?.[1]
+  if (looping === undefined) return [wordAt(raw, 0, variables.expand).value]
+  return variables.loops
+    .get(looping)!
+    .map((round) => wordAt(raw, 0, (name) => (name === looping ? round : variables.expand(name))).value)
+}
+
+/** Records the variables that a statement may change, although it wasn't evaluated. */
+function markDoubtful(words: readonly Word[], commands: readonly number[], variables: ShellVariables): void {
+  const values = words.map(({ value }) => value)
+  const read = commands.flatMap((at) => (/^(read|unset)$/.test(values[at]!) ? values.slice(at + 1) : []))
+  const loop = words.findIndex(({ raw }) => raw === 'for')
+  const looping = loop === -1 ? [] : values.slice(loop + 1, loop + 2)
+  for (const name of [...values.flatMap((value) => assignment.exec(value)?.[1] ?? []), ...read, ...looping]) {
+    variables.doubtful.add(name)
+    variables.loops.delete(name)
+  }
+  if (loop !== -1 && values[loop + 2] === 'in') variables.loops.set(looping[0]!, values.slice(loop + 3))
 }
 
 /** The new text of an assignment, without the variable's old value: ` -Dx` for `FLAGS="$FLAGS -Dx"`. */
@@ -86,7 +174,7 @@ function addedBy(word: string, variables: ReadonlyMap<string, string>): readonly
 function assignedBy(words: readonly Word[]) {
   const [{ raw: first }] = words as [Word]
   if (first === 'unset') return words.slice(1).map(({ value: name }) => ({ name, value: undefined }))
-  const isExport = /^(export|readonly|declare|typeset)$/.test(first)
+  const isExport = exporting.test(first)
   const given = isExport ? words.slice(1).filter(({ raw }) => !/^-[a-zA-Z]{1,2}$/.test(raw)) : words
   const changes: { name: string; value: string }[] = []
   for (const { value } of given) {
@@ -98,7 +186,7 @@ function assignedBy(words: readonly Word[]) {
 }
 
 /** Splits a script at the ends of its statements, and expands their variables. */
-function* statementsOf(script: string, variables: ReadonlyMap<string, string>): Generator<Statement> {
+function* statementsOf(script: string, variables: ShellVariables): Generator<Statement> {
   let at = 0
   let line = 1
   let isConditional = false
@@ -117,7 +205,7 @@ function* statementsOf(script: string, variables: ReadonlyMap<string, string>): 
         at += separator.length
         if (separator === '\n') line++
       } else if (at < script.length) {
-        const word = wordAt(script, at, variables)
+        const word = wordAt(script, at, variables.expand)
         at += word.raw.length
         line += word.raw.split('\n').length - 1
         words.push(word)
@@ -133,12 +221,11 @@ function* statementsOf(script: string, variables: ReadonlyMap<string, string>): 
 }
 
 /** One word, as it is written and as the shell would pass it on. */
-function wordAt(script: string, from: number, variables: ReadonlyMap<string, string>): Word {
+function wordAt(script: string, from: number, find: (name: string) => string): Word {
   let at = from
   let value = ''
   let quote = ''
   let unread = ''
-  const find = (name: string) => valueOf(name, variables)
   // Skips text that can't be evaluated. `unread` gets it, with the values of the variables that it mentions.
   const leaveOut = (text: string) => {
     value += unknownText
@@ -174,17 +261,13 @@ function wordAt(script: string, from: number, variables: ReadonlyMap<string, str
   }
   // `A+=1` adds to the variable.
   const [, name, plus] = assignment.exec(value) ?? []
-  if (plus === '+') value = `${name}=${variables.get(name!) ?? ''}${value.slice(name!.length + 2)}`
+  if (plus === '+') value = `${name}=${find(name!)}${value.slice(name!.length + 2)}`
   return { raw: script.slice(from, at), value, unread }
 }
 
 /** Variables that only the shell, or Apache's scripts, can tell. */
 const runtimeVariables =
   /^(HOSTNAME|RANDOM|PPID|UID|EUID|BASH\w*|ZOOBIN|ZOOBINDIR|ZOOKEEPER_PREFIX|\d|[@*#?$!-])$/
-
-function valueOf(name: string, variables: ReadonlyMap<string, string>): string {
-  return variables.get(name) ?? (runtimeVariables.test(name) ? unknownText : '')
-}
 
 /** What begins with `$` or a backtick. The value is undefined if only the shell can tell it. */
 function expansionAt(
@@ -200,6 +283,8 @@ function expansionAt(
   if (braced !== undefined) {
     const value = find(inner!)
     if (operator === undefined) return { value, length: braced.length }
+    // Only the shell can tell whether such a variable is empty.
+    if (value === unknownText) return { value: undefined, length: braced.length }
     const isUsed = operator.endsWith('+') ? value !== '' : value === ''
     const word = text.replace(/\$\{?(\w+)\}?/g, (_, name: string) => find(name))
     return { value: isUsed ? word : operator.endsWith('+') ? '' : value, length: braced.length }
@@ -255,63 +340,4 @@ function separateHereDocuments(text: string): {
     at = end
   }
   return { script: lines.join('\n'), documents }
-}
-
-const opening = new Set(['if', 'while', 'until', '{'])
-/** After these come names or patterns, not a command. */
-const openingWithNames = new Set(['for', 'case', 'select'])
-const closing = new Set(['fi', 'done', 'esac', '}'])
-const between = new Set(['then', 'else', 'elif', 'do', '!', 'time'])
-
-interface Block {
-  readonly isSubshell: boolean
-  readonly isInFunction: boolean
-}
-
-/** Follows the blocks and functions of a shell script, to find the statements that run in any case. */
-class ShellBlocks {
-  private readonly open: Block[] = []
-  /** Whether a function was named, so that its body comes next. */
-  private isNamed = false
-  private mayHaveEnded = false
-
-  /** Reads the next statement. @returns whether it runs in any case, and in the shell itself */
-  enter(words: readonly string[], isConditional: boolean): boolean {
-    let isCertain = this.open.length === 0 && !isConditional && !this.mayHaveEnded
-    // Whether the next word is in a command's position, where keywords count.
-    let isCommand = true
-    for (const [at, word] of words.entries()) {
-      const isFunction = word === '(' && words[at + 1] === ')'
-      if (isFunction || (isCommand && word === 'function')) {
-        this.isNamed = true
-        isCertain = isCommand = false
-      } else if (word === ')') {
-        // It also ends a pattern of `case`.
-        if (this.open.at(-1)?.isSubshell === true) this.open.pop()
-        isCommand = true
-      } else if (this.opens(word, isCommand)) {
-        const isInFunction = this.isNamed || this.open.at(-1)?.isInFunction === true
-        this.open.push({ isSubshell: word === '(', isInFunction })
-        this.isNamed = isCertain = false
-        isCommand = !openingWithNames.has(word)
-      } else if (isCommand && closing.has(word)) {
-        this.open.pop()
-        isCertain = false
-      } else if (isCommand && !between.has(word)) {
-        this.run(word, isCertain)
-        isCommand = false
-      }
-    }
-    return isCertain
-  }
-
-  private opens(word: string, isCommand: boolean): boolean {
-    return word === '(' || ((isCommand || this.isNamed) && (opening.has(word) || openingWithNames.has(word)))
-  }
-
-  /** Any `return` makes the rest uncertain. A conditional `exit` doesn't: if it is taken, no server starts at all. */
-  private run(command: string, isCertain: boolean): void {
-    if (this.open.at(-1)?.isInFunction === true) return
-    if (command === 'return' || (command === 'exit' && isCertain)) this.mayHaveEnded = true
-  }
 }

@@ -9,6 +9,7 @@ import { restrictsAccess } from '../strict-keys.js'
 import { type Environment, isOn } from './container-variables.js'
 import { forbidsAnonymous, linesOfVariables } from './environment.js'
 import { linesOfKafkaOptions } from './java-options.js'
+import type { ReadOptionFile } from './split-options.js'
 
 /** Bitnami's switches, each with the key that does the same. */
 const switches = {
@@ -23,6 +24,7 @@ const jaasKey = 'java.security.auth.login.config'
 /** For settings that don't come from an image's variables. Throws {@link ConfigError}. @param source where they come from */
 export function rejectUnusedVariables(environment: Environment, read: ReadConfig, source: string): void {
   const refuse = (from: string, key: string): never => {
+    rejectUnsupported(from, key)
     throw new ConfigError(
       `${from} restricts access, but the settings come from ${source}; expected ${key} in a zoo.cfg, or no such variable`,
     )
@@ -43,15 +45,30 @@ export function rejectUnusedVariables(environment: Environment, read: ReadConfig
 }
 
 /** For Kafka's variables where they may be a broker's. Throws {@link ConfigError}. @returns warnings */
-export function rejectUnusedKafkaOptions(environment: Environment, read: ReadConfig): readonly string[] {
+export function rejectUnusedKafkaOptions(
+  environment: Environment,
+  read: ReadConfig,
+  readFile: ReadOptionFile,
+): readonly string[] {
   const why = "Kafka's variables count only beside a file NAME.properties, since they may be a broker's"
-  const lines = linesOfKafkaOptions(environment)
+  const lines = linesOfKafkaOptions(environment, readFile)
   for (const { key, value, place } of lines)
-    if (key !== jaasKey && isUnmet(key, value, read))
+    if (key !== jaasKey && isUnmet(key, value, read)) {
+      rejectUnsupported(place, bareKey(key))
       throw new ConfigError(
         `${place}: ${key} restricts access, but ${why}; expected that option in SERVER_JVMFLAGS, or no such variable`,
       )
+    }
   return [...new Set(lines.map(({ place }) => `${place} is ignored: ${why}`))]
+}
+
+/** The advice to move a key elsewhere would only lead to a second refusal if zoospec doesn't support that key. */
+function rejectUnsupported(from: string, key: string): void {
+  const refused = refusedKeys.find((each) => each.key === key)
+  if (refused === undefined) return
+  throw new ConfigError(
+    `${from} sets ${key}, which zoospec can't obey: ${refused.why}; remove that setting if you can do without it`,
+  )
 }
 
 /** Whether a line restricts access, and the settings lack its key. Where they have it, theirs counts, as for Apache. */
