@@ -26,8 +26,8 @@ export interface RestartingWorld extends World {
   readonly retired?: readonly Sid[]
 }
 
-/** `logged` is the last reconfig on the disk of a server that is down. */
-export type RestartingView = OwnView & { readonly logged?: Configuration }
+/** `logged` is the last reconfig on the disk of a server that is down, and `loggedUntil` the `currentEpoch` on that disk. */
+export type RestartingView = OwnView & { readonly logged?: Configuration; readonly loggedUntil?: number }
 
 /** A start with the configurations that RECONFIGURATION-52 has decided. */
 export type RestartingEvent = Event | { readonly type: 'START'; readonly ensemble: Ensemble }
@@ -44,13 +44,18 @@ export type RestartingStep = Omit<ChangingStep, 'action' | 'world' | 'events'> &
 export type RestartingPart = PossibleSteps<RestartingWorld, RestartingView, RestartingStep>
 
 export function stoppedOf(world: World, view: RestartingView, sid: Sid, all: readonly Sid[]): Stopped {
-  const { knows, logged } = view
+  const { knows, logged, loggedUntil: currentEpoch } = view
   const { overridden = 0, reconfigEnabled: wasEnabled = true } = knows
   const active = activeOf(knows)!
   const committed = (world.activations ?? []).map(({ members }) => members)
   const earlier = [...committed.filter(({ version }) => version < active.version), active]
   const pending = knows.pending ?? undefined
-  return { sid, all, committed, folder: { active, pending, earlier, overridden, wasEnabled, logged } }
+  return {
+    sid,
+    all,
+    committed,
+    folder: { active, pending, earlier, overridden, wasEnabled, logged, currentEpoch },
+  }
 }
 
 /** Thousands of lists are tried for a stopped server, and many states have the same one. */

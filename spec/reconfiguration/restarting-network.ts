@@ -42,7 +42,10 @@ export function restartingNetwork(machines: Machines, setup: RestartingSetup) {
 
   function view(process: number, server: Server): RestartingView {
     const logged = server.life === 'down' ? loggedBy(server) : undefined
-    return { ...network.view(process, server), ...(logged === undefined ? {} : { logged }) }
+    return {
+      ...network.view(process, server),
+      ...(logged === undefined ? {} : { logged, loggedUntil: server.peer.disk.currentEpoch }),
+    }
   }
 
   function step(process: number, server: Server, event: RestartingEvent) {

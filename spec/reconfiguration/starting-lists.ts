@@ -1,6 +1,6 @@
 /** RECONFIGURATION-52: the lists with which a server starts, as a function of its `zoo.cfg` and its data. */
 import { reconfigOf } from '../broadcast/members.js'
-import type { Sid, Zxid } from '../broadcast/zxid.js'
+import { epochOf, type Sid, type Zxid } from '../broadcast/zxid.js'
 import {
   agrees,
   hasSameLines,
@@ -33,6 +33,7 @@ export interface Folder {
   readonly wasEnabled: boolean
   /** The last reconfig in the snapshot and the log, committed or not. */
   readonly logged?: List | undefined
+  readonly currentEpoch?: number | undefined
 }
 
 export interface Start {
@@ -61,7 +62,7 @@ function listsIn({ active, pending, logged: last, overridden }: Folder) {
 /** RECONFIGURATION-52a: the rule's table. */
 export const decide: Decide = (sid, written, folder) => {
   const { listed, reconfigEnabled } = written
-  const { active, earlier } = folder
+  const { active, earlier, currentEpoch = 0 } = folder
   const { stored, logged, data, newest } = listsIn(folder)
   if (written.isChosen) return override('chosen', written, folder)
   if (![listed, ...data].some(isFromReconfig)) return decideWithoutReconfig(sid, written, folder)
@@ -87,19 +88,23 @@ export const decide: Decide = (sid, written, folder) => {
     return keep('current', logged, written, folder)
 
   const kept = active ?? listed
+  const votes = ({ participants }: List) => participants.includes(sid)
+  const votesAlone = (list: List) => votes(list) && list.participants.length === 1
+  const isSoleVoter = data.every(votesAlone)
   const isOutdated =
     isEarlier ||
     data.some(hasListedVoters) ||
-    (reconfigEnabled && namesAnother(sid, ours, [...earlier, ...data]))
-  const votes = ({ participants }: List) => participants.includes(sid)
-  const votesAlone = (list: List) => votes(list) && list.participants.length === 1
+    (reconfigEnabled && (isSoleVoter || namesAnother(sid, ours, [...earlier, ...data])))
   const votesOnlyInLog = logged !== undefined && votes(logged) && !votes(kept)
-  const isScaling = reconfigEnabled && votes(listed) && listed.participants.length === 2
-  const addsVoters = listed.version === 0 && !isScaling && data.every(votesAlone) && !votesAlone(listed)
-  if (ownsData && (ownsStored || stored.length === 0) && isOutdated && !votesOnlyInLog && !addsVoters)
+  const addsVoters = !reconfigEnabled && isSoleVoter && !votesAlone(listed)
+  const mayBeReplaced =
+    logged !== undefined && epochOf(logged.version) < currentEpoch && !hasListedVoters(logged)
+  const isDoubtful = votesOnlyInLog || (listed.version === 0 && (addsVoters || mayBeReplaced))
+  if (ownsData && (ownsStored || stored.length === 0) && isOutdated && !isDoubtful)
     return keep('stored', kept, written, folder)
 
-  return null
+  const listsOnlyItself = listed.version === 0 && votesAlone(listed) && listed.observers.length === 0
+  return isSoleVoter && listsOnlyItself ? override('static', written, folder) : null
 }
 
 /** RECONFIGURATION-52b */

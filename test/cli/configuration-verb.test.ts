@@ -152,6 +152,10 @@ test('RECONFIGURATION-52: the check refuses a standalone server beside the voter
     t.is(await code('1 2o @1.5', ...lines), 0)
     t.is(await code('1 2 3 @1.0', ...lines), 0)
   }
+  // This is server 1, which a reconfig has removed, even if its zoo.cfg has only the line of the remaining voter.
+  t.is(await code('2 @1.5', 'server.2=server2:2888:3888'), 1)
+  writeFileSync(join(place, 'myid'), '2\n')
+  t.is(await code('1 @1.5', 'server.1=server1:2888:3888'), 1)
   writeFileSync(join(place, 'ensemble.override'), '')
   t.is(await code('1 2 3 @1.5'), 0)
 })

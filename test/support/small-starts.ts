@@ -41,6 +41,7 @@ const choices = {
   logged: [undefined, both('1 2 @1.1'), ...listsOf('1, 1 2 3, 1x 2x', '2.1')],
   earlier: [[], [both('1w')], [both('1 2')], [both('1'), both('1 2 3')]],
   overridden: [0, makeZxid(1, 1)],
+  currentEpoch: [2, 3],
   reconfigEnabled: [true, false],
   wasEnabled: [true, false],
 }
@@ -64,6 +65,7 @@ function decideBoth(number: number, isChosen: boolean) {
   ].map(pick)
   const [earlier, overridden] = [pick(choices.earlier), pick(choices.overridden)]
   const [reconfigEnabled, wasEnabled] = [pick(choices.reconfigEnabled), pick(choices.wasEnabled)]
+  const currentEpoch = pick(choices.currentEpoch)
 
   const bySpec = decide(
     1,
@@ -72,6 +74,7 @@ function decideBoth(number: number, isChosen: boolean) {
       active: active?.spec,
       pending: pending?.spec,
       logged: logged?.spec,
+      currentEpoch,
       earlier: earlier.map(({ spec }) => spec),
       overridden,
       wasEnabled,
@@ -86,6 +89,7 @@ function decideBoth(number: number, isChosen: boolean) {
     active: active?.server,
     pending: pending?.server,
     logged: logged?.server,
+    currentEpoch,
     history: { earlier: earlier.map(({ server }) => server), overridden: BigInt(overridden), wasEnabled },
   })
 
@@ -110,6 +114,7 @@ function decideBoth(number: number, isChosen: boolean) {
       active,
       pending,
       logged,
+      currentEpoch,
       earlier,
       overridden,
       reconfigEnabled,

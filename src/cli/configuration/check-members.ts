@@ -9,8 +9,11 @@ import type { Environment } from '../../server/config/environment/environment.js
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { findLoggedList } from '../../server/ensemble/logged-list.js'
 import { listsOnDisk } from '../../server/io/disk/configuration-files.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { previewRecovery } from '../../server/io/disk/preview-recovery.js'
 import { readSid } from '../../server/io/member.js'
+import { DryRunDisk } from '../../server/storage/dry-run-disk.js'
+import { EpochFiles } from '../../server/storage/epoch-files.js'
 import { foldersOf } from '../../server/storage/folders.js'
 import { findGivenSid } from '../serve/container-files.js'
 import { withFileValues } from '../serve/variable-files.js'
@@ -40,11 +43,15 @@ export function checkMembers(
   }
   if (!existsSync(dataDir)) return sid
   const lists = listsOnDisk(sid, ensemble, file, config, logger)
-  lists.preview(hasData ? readLoggedList(config) : undefined)
+  if (hasData) lists.preview(...readHistory(config))
+  else lists.preview(undefined)
   return sid
 }
 
-function readLoggedList(config: ServerConfig): EnsembleConfig | undefined {
+function readHistory(config: ServerConfig): [logged: EnsembleConfig | undefined, currentEpoch: number] {
   const folders = foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir))
-  return findLoggedList(previewRecovery(folders, config).tree, silent)
+  const { tree } = previewRecovery(folders, config)
+  const epochs = new EpochFiles(new DryRunDisk(new FileDisk()), folders.snapshots)
+  epochs.load(tree.lastProcessedZxid)
+  return [findLoggedList(tree, silent), epochs.current]
 }

@@ -50,6 +50,12 @@ export function knowsOtherServers(sid: bigint, ours: EnsembleConfig, theirs: Lis
   return linesOf([ours]).every((line) => line[0] === sid || isAmong(line, known))
 }
 
+/** The servers that `ours` list at another address than `theirs` do. A wildcard could be the same address. */
+export function findMoved(ours: EnsembleConfig, theirs: Lists): readonly bigint[] {
+  const known = linesOf(theirs)
+  return linesOf([ours]).flatMap((line) => (isWildcard(line[1]) || isAmong(line, known) ? [] : [line[0]]))
+}
+
 export const hasAddressOf = (one: Member, other: Member): boolean =>
   addressesOf(one).some((address) => addressesOf(other).some((each) => isSameAddress(each, address)))
 

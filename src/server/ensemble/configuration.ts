@@ -99,12 +99,23 @@ export class Configuration {
   /** RECONFIGURATION-57c: whether this server has started at another address than the one that the ensemble still has. */
   hasMovedUnannounced(sid: bigint): boolean {
     const own = this.memberOf(sid)!
-    const atStart = this.opened?.members.get(sid)
+    // After an override on this server alone, it adopts the overridden list again from the others.
+    const atStart = (this.version === this.overridden ? this.current : this.opened)?.members.get(sid)
     return atStart !== undefined && hasAddressOf(own, atStart) && !hasAddressOf(own, this.startingLine(sid))
+  }
+
+  /** RECONFIGURATION-57b: whether this server starts at its stored address, although `zoo.cfg` has another one. */
+  ignoresListedAddress(sid: bigint): boolean {
+    const listed = this.first.members.get(sid)
+    return listed !== undefined && !hasAddressOf(listed, this.startingLine(sid))
   }
 
   get seenFile(): string | undefined {
     return this.options.files?.pendingFile
+  }
+
+  get howToMoveAll(): string | undefined {
+    return this.options.files?.howToMoveAll
   }
 
   get howToChoose(): string | undefined {

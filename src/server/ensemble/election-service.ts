@@ -12,6 +12,8 @@ import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.
 import type { Notification } from '../../core/wire/peer/notification.js'
 import type { ServerConfig } from '../config/config.js'
 import { configText, type EnsembleConfig, serversText, verifierOf } from '../config/ensemble-config.js'
+import { ConfigError } from '../config/config-error.js'
+import { overrideRisk } from './list-refusal.js'
 import type { Configuration } from './configuration.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { ElectionPort } from './election-port.js'
@@ -54,7 +56,13 @@ export async function openElection(
   deserted: () => void = () => {},
 ): Promise<ElectionService> {
   const service = new MemberElection(options, decided, deserted)
-  await service.open()
+  const { sid, configuration } = options
+  await service.open().catch((error: unknown) => {
+    if (!(error instanceof ConfigError) || !configuration.ignoresListedAddress(sid)) throw error
+    throw new ConfigError(
+      `${error.message}. This is the server's stored address. It can't use that of zoo.cfg, because too few of the listed servers still have their stored addresses. If they have really moved, ${configuration.howToMoveAll}. ${overrideRisk}`,
+    )
+  })
   return service
 }
 

@@ -169,6 +169,7 @@ export class EnsembleServer implements MemberContext {
       this.data.load()
       this.options.configuration.open({
         logged: this.data.loggedConfiguration,
+        currentEpoch: this.epochs.current,
         acceptedEpoch: this.epochs.accepted,
       })
       await this.data.epochs.saveMissing()

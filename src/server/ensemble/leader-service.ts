@@ -117,7 +117,7 @@ export class LeaderService implements Role {
       // Otherwise it would win every election, and the others would look for it at its old address.
       if (configuration.hasMovedUnannounced(members.sid))
         throw new ConfigError(
-          `${error.message}. This server is elected, but the ensemble still has its old address; start it when the others have a leader, and move it by reconfig`,
+          `${error.message}. This server is elected, but the ensemble still has its old address; start it when the others have a leader, and move it by reconfig. If they can't elect one without it, ${configuration.howToMoveAll}`,
         )
       logger.error({}, `${error.message}; until then this server can be elected, but can't lead`)
       return this.left({ why: 'the quorum port is not open', database: 'kept' })

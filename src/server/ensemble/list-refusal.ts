@@ -19,6 +19,9 @@ interface ContradictingLists {
 export const describeOverride = (overrideFile: string): string =>
   `run \`touch ${shellWord(overrideFile)}\`, and start again`
 
+export const overrideRisk =
+  'Risk: if the stored members can still form a quorum, there are two ensembles. And if the running servers have started empty, this server follows them and loses its data, so stop them first'
+
 export function refuseLists(lists: ContradictingLists): ConfigError {
   const { sid, listed, listedIn, found, foundIn, overrideFile } = lists
   const withOwn =
@@ -30,7 +33,8 @@ export function refuseLists(lists: ContradictingLists): ConfigError {
       `If this server belongs to an ensemble that has the latter list, write that list to ${listedIn}${withOwn}, and change it only by reconfig.`,
       'Risk: with an outdated list this server leads beside the others, and as a copy it takes the place of the original. Both lose writes.',
       `If the data is a copy for another ensemble, or ${listedIn} has the right members, ${describeOverride(overrideFile)}.`,
-      'Risk: if the data is no copy, and the latter servers can still form a quorum, there are two ensembles.',
+      'If several servers have moved, stop all servers and do that on each, before you start any.',
+      `${overrideRisk}.`,
     ].join(' '),
   )
 }

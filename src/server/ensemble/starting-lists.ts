@@ -1,5 +1,6 @@
 /** RECONFIGURATION-52: decides the lists of members with which a server starts. The rule's table has the same rows. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { epochOf } from '../../core/tree/zxid.js'
 import {
   type EnsembleConfig,
   hasSameServers,
@@ -8,7 +9,14 @@ import {
   verifierOf,
   versionOf,
 } from '../config/ensemble-config.js'
-import { agrees, hasSameVoters, knowsOtherServers, namesOtherServer, sharesAddress } from './compare-lists.js'
+import {
+  agrees,
+  findMoved,
+  hasSameVoters,
+  knowsOtherServers,
+  namesOtherServer,
+  sharesAddress,
+} from './compare-lists.js'
 
 /** What a server finds at its start. */
 export interface FoundLists {
@@ -26,6 +34,7 @@ export interface FoundLists {
   readonly history: ListHistory
   /** The last reconfig in the snapshot and the log. They don't record whether it is committed. */
   readonly logged?: EnsembleConfig | undefined
+  readonly currentEpoch?: number | undefined
 }
 
 /** What a server stores with its active list, to recognize a `zoo.cfg` that is generated again. */
@@ -99,22 +108,26 @@ function decideFirstList(found: FoundLists, data: DataLists): StartingLists | Co
 }
 
 function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists | Contradiction {
-  const { sid, reconfigEnabled, listed, listedNext, active, history } = found
+  const { sid, reconfigEnabled, listed, listedNext, active, history, currentEpoch = 0 } = found
   const { stored, logged, all, newest } = data
   const isNewer = versionOf(listed) > versionOf(active)
   if (newest === undefined || (isNewer && versionOf(listed) >= versionOf(newest)))
     return keep('current', listed, found, data)
 
+  const hasVersion = versionOf(listed) > 0n
+  const isSoleVoter = all.every((list) => votesAlone(sid, list))
+  // A sole voter that lists only itself contacts nobody and outvotes nobody, so its address needn't prove anything.
+  const staysAlone = !hasVersion && isSoleVoter && votesAlone(sid, listed) && listed.members.size === 1
   const contradicted = { row: 'contradicted', newest } as const
+  const otherwise = staysAlone ? override('static', found, data) : contradicted
   const ours = [listed, listedNext].filter(isPresent)
   const isStoredOwn = agrees(sid, ours, stored, history.earlier)
   const isNewestOwn =
     logged === undefined
       ? isStoredOwn
       : agrees(sid, ours, [logged]) || (isStoredOwn && agrees(sid, stored, [logged]))
-  if (!isNewestOwn) return contradicted
+  if (!isNewestOwn) return otherwise
 
-  const hasVersion = versionOf(listed) > 0n
   const hasListedVoters = (list: EnsembleConfig) => hasSameVoters(sid, listed, list)
   const isEarlier = history.earlier.some((list) => hasSameServers(list, listed))
   const isChanged = history.wasEnabled || !isEarlier
@@ -132,18 +145,27 @@ function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists 
   const isOutdated =
     isEarlier ||
     all.some(hasListedVoters) ||
-    (reconfigEnabled && namesOtherServer(sid, ours, [...history.earlier, ...all]))
+    (reconfigEnabled && (isSoleVoter || namesOtherServer(sid, ours, [...history.earlier, ...all])))
   // RECONFIGURATION-48 would hide the log of a server that may have acknowledged writes as a voter.
   const hidesLog = logged !== undefined && votes(sid, logged) && !votes(sid, kept)
-  // The added servers would follow without a vote, so every write would depend on one disk.
-  // An operator that scales by reconfig lists one voter more before it adds that one, and after it has removed it.
-  const isScaling = reconfigEnabled && votes(sid, listed) && verifierOf(listed).voters.size === 2
-  const growsByRestart =
-    !hasVersion && !isScaling && all.every((list) => votesAlone(sid, list)) && !votesAlone(sid, listed)
-  if (!isOutdated || (stored.length > 0 && !isStoredOwn) || hidesLog || growsByRestart) return contradicted
+  // Without reconfig the added servers would never get a vote, so every write would depend on one disk.
+  const addsVoters = !reconfigEnabled && isSoleVoter && !votesAlone(sid, listed)
+  // Apache has had a leader since that reconfig, perhaps after a restart with the voters of `zoo.cfg`.
+  const mayBeReplaced =
+    logged !== undefined && epochOf(versionOf(logged)) < currentEpoch && !hasListedVoters(logged)
+  const isDoubtful = hidesLog || (!hasVersion && (addsVoters || mayBeReplaced))
+  if (!isOutdated || (stored.length > 0 && !isStoredOwn) || isDoubtful) return otherwise
   // RECONFIGURATION-57: a copy on a machine that the ensemble has left can't listen on the stored address.
-  const listensBy = namesOtherServer(sid, ours, all) ? listed : kept
-  return { ...keep('stored', kept, found, data), listensBy }
+  const mayMove = namesOtherServer(sid, ours, all) && !movesWithTooMany(sid, findMoved(listed, all), kept)
+  return { ...keep('stored', kept, found, data), listensBy: mayMove ? listed : kept }
+}
+
+/** RECONFIGURATION-57b: a moved server can't lead, so the voters that stay must be able to elect a leader on their own. */
+function movesWithTooMany(sid: bigint, moved: readonly bigint[], stored: EnsembleConfig): boolean {
+  const verifier = verifierOf(stored)
+  const staying = new Set([...verifier.voters].filter((voter) => !moved.includes(voter)))
+  const isOtherVoter = (other: bigint) => other !== sid && verifier.isVoter(other)
+  return moved.includes(sid) && moved.some(isOtherVoter) && !verifier.isQuorum(staying)
 }
 
 /** RECONFIGURATION-52c */

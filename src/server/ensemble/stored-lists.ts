@@ -14,7 +14,7 @@ import { adviceFor, reasonOf, StorageError } from '../storage/errors.js'
 import { replaceFileSync } from '../storage/replace-file.js'
 import { hasAddressOf, isWildcard } from './compare-lists.js'
 import { formatListFile, formatOwner, type ListFile, parseListFile } from './list-file.js'
-import { describeOverride, refuseLists } from './list-refusal.js'
+import { describeOverride, overrideRisk, refuseLists } from './list-refusal.js'
 import { decideLists, type FoundLists, type ListHistory, type StartingLists } from './starting-lists.js'
 
 export const listFiles = {
@@ -48,6 +48,7 @@ interface StoredListsOptions {
 /** What a server has read from its snapshot, its log and its epoch files. */
 export interface LoadedData {
   readonly logged: EnsembleConfig | undefined
+  readonly currentEpoch?: number
   readonly acceptedEpoch: number
 }
 
@@ -88,23 +89,28 @@ export class StoredLists {
     return `put its lines server.N into ${this.options.listedIn}, without dynamicConfigFile, ${describeOverride(this.pathOf(listFiles.chosen))}`
   }
 
+  /** RECONFIGURATION-57: the way out when the servers that have kept their addresses can't elect a leader. */
+  get howToMoveAll(): string {
+    return `stop all servers before you start any. On each, ${this.howToChoose}`
+  }
+
   /** RECONFIGURATION-52: the lists of a start. It changes no file. Throws {@link ConfigError} for a contradiction. */
-  decide(logged?: EnsembleConfig): StartingLists {
-    const found = this.find(logged)
+  decide(logged?: EnsembleConfig, currentEpoch?: number): StartingLists {
+    const found = { ...this.find(logged), currentEpoch }
     const decided = decideLists(found)
     if (decided.row !== 'contradicted') return decided
     throw this.contradiction(found, decided.newest)
   }
 
   /** Decides like `open`, and warns of what that would do. It changes no file. */
-  preview(logged: EnsembleConfig | undefined): void {
-    this.report(this.decide(logged))
+  preview(logged: EnsembleConfig | undefined, currentEpoch?: number): void {
+    this.report(this.decide(logged, currentEpoch))
   }
 
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
-  open({ logged, acceptedEpoch }: LoadedData): void {
+  open({ logged, currentEpoch, acceptedEpoch }: LoadedData): void {
     const { disk, dataDir, sid, listed } = this.options
-    const decided = this.decide(logged)
+    const decided = this.decide(logged, currentEpoch)
     const { row, active, pending, history } = decided
     // After a reset of the data, new reconfigs get the zxids of overridden ones.
     const reached = makeZxid(acceptedEpoch, acceptedEpoch === 0 ? 0 : lastCounter)
@@ -209,7 +215,7 @@ export class StoredLists {
     else if (!hasSameServers(active, listed))
       logger.warn(
         {},
-        `the members are ${configText(active).replaceAll('\n', ' ')}, from ${this.pathOf(listFiles.active)}, and not those of ${listedIn}. To leave that ensemble for another list, ${this.howToChoose}. Risk: if the stored members can still form a quorum, there are two ensembles`,
+        `the members are ${configText(active).replaceAll('\n', ' ')}, from ${this.pathOf(listFiles.active)}, and not those of ${listedIn}. Other servers get a vote only by reconfig. To leave that ensemble for another list, ${this.howToChoose}. ${overrideRisk}`,
       )
   }
 

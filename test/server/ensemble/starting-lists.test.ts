@@ -25,6 +25,7 @@ interface Found extends Lists {
   overridden?: bigint
   key?: 'set' | 'removed' | 'never'
   isChosen?: boolean
+  currentEpoch?: number
 }
 
 function find({
@@ -33,6 +34,7 @@ function find({
   overridden = 0n,
   key = 'set',
   isChosen = false,
+  currentEpoch,
   ...lists
 }: Found): FoundLists {
   return {
@@ -40,6 +42,7 @@ function find({
     sid: 1n,
     listed: list(listed),
     isChosen,
+    currentEpoch,
     reconfigEnabled: key === 'set',
     history: { earlier: earlier.map(list), overridden, wasEnabled: key !== 'never' },
   }
@@ -61,6 +64,8 @@ const examples: readonly (readonly [row: string, title: string, found: Found, ac
   ['static', 'a wildcard in the own line', { ...grown, listed: '1w 2 3', key: 'removed' }, '1w 2 3'],
   ['static', 'a known observer', { active: '1 2 3o @1.5', listed: '1 2 3o', key: 'removed' }, '1 2 3o'],
   ['static', 'a folder of Apache', { logged: '1 2 3 @1.5', listed: '1 2 3', key: 'never' }, '1 2 3'],
+  ['static', 'the only voter lists itself with a wildcard', { active: '1 2o @1.5', earlier: ['1 2'], listed: '1w' }, '1w'],
+  ['static', 'the only voter lists itself under another name', { logged: '1 @1.5', listed: '1x' }, '1x'],
   ['current', 'an empty server', { listed: '1 2' }, '1 2'],
   ['current', 'a new disk', { listed: '1 2 @1.0', listedNext: '1 2 3 @1.5' }, '1 2 @1.0', '1 2 3 @1.5'],
   ['current', 'a plain restart', { ...grown, pending: '1 2 @1.6', listed: '1 2 3 @1.5' }, '1 2 3 @1.5', '1 2 @1.6'],
@@ -89,6 +94,10 @@ const examples: readonly (readonly [row: string, title: string, found: Found, ac
   ['stored', 'an older dynamic file with a wildcard, and no reconfig', { active: '1 2 @2.0', earlier: ['1w'], listed: '1w @1.0' }, '1 2 @2.0'],
   ['stored', 'an ensemble on one machine', { active: '1l 2l @1.5', earlier: ['1l'], listed: '1l' }, '1l 2l @1.5'],
   ['stored', 'only the log has the change', { logged: '1 2 3 @1.5', listed: '1 2' }, '1 2', '1 2 3 @1.5'],
+  ['stored', 'the logged reconfig is of the current epoch', { logged: '1 2 4 @1.5', currentEpoch: 1, listed: '1 2 3' }, '1 2 3', '1 2 4 @1.5'],
+  ['stored', 'zoo.cfg confirms a logged reconfig of an earlier epoch', { logged: '1 2 4 @1.5', currentEpoch: 2, listed: '1 2 4' }, '1 2 4', '1 2 4 @1.5'],
+  ['stored', 'the only voter gets its first list again', { active: '1 @1.5', earlier: ['1 2 3'], listed: '1 2 3' }, '1 @1.5'],
+  ['stored', 'the only voter gets a list with new servers', { active: '1 @1.5', earlier: ['1'], listed: '1 2 3' }, '1 @1.5'],
   ['contradicted', 'a copy, or a respelled host', { ...grown, listed: '1x' }],
   ['contradicted', 'a copy for a test ensemble', { ...grown, pending: '1 2 @1.6', listed: '1x 2x 3x' }],
   ['contradicted', 'a copy without the key', { ...grown, listed: '1x 2x 3x', key: 'removed' }],
@@ -114,7 +123,10 @@ const examples: readonly (readonly [row: string, title: string, found: Found, ac
   ['contradicted', 'an older dynamic file with other servers, and no reconfig', { active: '1 2 @2.0', listed: '1 2x @1.0' }],
   ['contradicted', 'the only voter gets another by a restart, without the key', { active: '1 @1.5', earlier: ['1 2'], listed: '1 2', key: 'removed' }],
   ['contradicted', 'a survivor with a pending list', { active: '1 2 3 @1.0', pending: '1 2 @1.1', listed: '1' }],
-  ['contradicted', 'the only voter gets others by a restart', { active: '1 @1.5', earlier: ['1 2 3'], listed: '1 2 3' }],
+  ['contradicted', 'a copy of the only voter, with a longer list', { active: '1 2o @1.5', listed: '1x 2x 3x' }],
+  ['contradicted', 'one of two voters lists only itself', { active: '1 @1.5', pending: '1 2 @1.6', listed: '1w' }],
+  ['contradicted', 'a restart under Apache may have replaced a logged reconfig', { logged: '1 2 4 @1.5', currentEpoch: 2, listed: '1 2 3' }],
+  ['contradicted', 'the same after a return to Apache', { ...grown, logged: '1 2 4 @2.1', currentEpoch: 3, listed: '1' }],
 ]
 
 for (const [row, title, found, active, pending] of examples)
@@ -138,6 +150,14 @@ test('RECONFIGURATION-57: a server listens by zoo.cfg, unless that has only addr
   const listensBy = (found: Found) => (decideLists(find(found)) as StartingLists).listensBy
   t.deepEqual(listensBy({ ...grown, listed: '1x 2 3' }), list('1x 2 3'))
   t.deepEqual(listensBy({ active: '1x 2x @1.5', earlier: ['1 2'], listed: '1 2' }), list('1x 2x @1.5'))
+})
+
+test('RECONFIGURATION-57: a server doesn’t move with so many others that the rest can’t elect a leader', (t) => {
+  const listensBy = (active: string, listed: string) =>
+    (decideLists(find({ active: `${active} @1.5`, listed })) as StartingLists).listensBy
+  t.deepEqual(listensBy('1 2 3', '1x 2x 3'), list('1 2 3 @1.5'))
+  t.deepEqual(listensBy('1 2 3 4 5', '1x 2x 3 4 5'), list('1x 2x 3 4 5'))
+  t.deepEqual(listensBy('1 2', '1x 2'), list('1x 2'))
 })
 
 const servers = (...own: string[]) =>

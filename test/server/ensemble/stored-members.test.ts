@@ -274,6 +274,32 @@ test('RECONFIGURATION-55: a joiner doesn’t activate the reconfig of the ensemb
   t.deepEqual(activeAfter('1x 2x 3x @1.5'), list('1x 2x 3x @1.5'))
 })
 
+test('RECONFIGURATION-57: when two of three servers have moved, each refusal names the procedure that works', async (t) => {
+  const members = await Operated.ready()
+  t.is(await members.change({ joiningServers: line(1) }), ErrorCode.Ok)
+  for (const sid of [1, 2, 3, 4]) members.crash(sid)
+  const lines = [line(1), ...[2, 3].map((sid) => `server.${sid}=server${sid}:4888:4889;2181`)]
+  const moved = [1, 2, 3].map((sid) => {
+    const { disk } = members.member(sid)
+    return Object.assign(members.create(sid, readConfigText(lines.join('\n'), 'moved')), { disk })
+  })
+  for (const sid of [2, 3])
+    await members.network.of(hostOf(sid)).listen({ host: hostOf(sid), port: 3888 }, (link) => {
+      link.close()
+      return { received() {}, drained() {}, ended() {} }
+    })
+  for (const member of moved) member.start()
+  await members.until('all refuse', () => members.failures.length === 3)
+  for (const { message } of members.failures.splice(0)) {
+    t.regex(message, /stop all servers/)
+    t.regex(message, /ensemble\.override/)
+  }
+  for (const member of moved) replaceFileSync(member.disk, '/data', 'ensemble.override', '')
+  for (const member of moved) member.start()
+  await members.serve(1, 2, 3)
+  for (const { kept } of moved) t.regex(configText(kept.active), /server2:4888[^]*server3:4888/)
+})
+
 test('RECONFIGURATION-57: an elected server that has moved without a reconfig stops, so that the others can lead', async (t) => {
   const members = await Operated.ready()
   t.is(await members.change({ joiningServers: line(1) }), ErrorCode.Ok)

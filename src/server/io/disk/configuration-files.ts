@@ -5,7 +5,7 @@
 import { chmodSync, constants, copyFileSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
-import { decodeText } from '../../../base/text/decode-text.js'
+import { decodeLeniently, decodeText } from '../../../base/text/decode-text.js'
 import type { ServerConfig } from '../../config/config.js'
 import { ConfigError } from '../../config/config-error.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
@@ -66,7 +66,8 @@ export function checkStandalone(
     const file = readListFile(disk, dataDir, name)
     return file === undefined ? [] : [{ ...file, path: resolve(dataDir, name) }]
   })
-  const [sid = parseOwner(files[0]!.owner)] = alone?.members.keys() ?? []
+  // The only line of `zoo.cfg` may be another server's, so it doesn't tell which server this is.
+  const sid = readMyid(dataDir) ?? parseOwner(files[0]!.owner)
   const shared = files.findLast(({ list }) => [...verifierOf(list).voters].some((voter) => voter !== sid))
   const overrideFile = resolve(dataDir, listFiles.chosen)
   if (shared !== undefined && files.some(({ list }) => isFromReconfig(list)) && !existsSync(overrideFile)) {
@@ -84,6 +85,13 @@ export function checkStandalone(
     {},
     `${stored} belongs to a member of an ensemble, but this server runs standalone: that ensemble won't get its writes`,
   )
+}
+
+/** A standalone server needs no `myid`, so a missing or invalid one is no error here. */
+function readMyid(dataDir: string): bigint | undefined {
+  const file = resolve(dataDir, 'myid')
+  const text = existsSync(file) ? decodeLeniently(disk.read(file)).trim() : ''
+  return /^\d+$/.test(text) ? BigInt(text) : undefined
 }
 
 /**
