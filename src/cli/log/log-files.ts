@@ -34,13 +34,18 @@ export function requireLog(path: string): void {
   parts.return(undefined)
 }
 
+/** A running server may have written only the first half of its last record. */
+function waitForWriter(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200)
+}
+
 /** Every part of a log, damaged ones too. Throws {@link InputError} for another kind of file. */
 export function* logParts(path: string): Generator<LogPart> {
   const log = new LogReader(disk, path)
   try {
     if (!log.header()) {
       // A crash between creating a log and writing its header leaves an empty file, or only zeros.
-      if (log.isZeroFrom(0)) return
+      if (log.isZeroFrom(0) || log.hasGrown()) return
       throw new InputError(`${path}: not a transaction log: the header is missing`)
     }
     for (;;) {
@@ -52,11 +57,13 @@ export function* logParts(path: string): Generator<LogPart> {
         continue
       }
       if (found.kind === 'earlier') continue
-      // `end` means zeros instead of a record. Logs are padded with zeros, so they are damage only if a record follows.
+      // `end` means zeros instead of a record. Logs are padded with zeros, so they are damage only if something follows.
       if (found.kind === 'end' && log.isZeroFrom(at)) return
       const next = log.laterRecord()
-      const problem = found.kind === 'bad' ? found.problem : 'zeros'
-      if (found.kind === 'end' && next === undefined) return
+      if (next === undefined && !log.hasGrown()) waitForWriter()
+      if (log.hasGrown()) return
+      const zeros = next === undefined ? 'zeros, followed by bytes that are no record' : 'zeros'
+      const problem = found.kind === 'bad' ? found.problem : zeros
       yield { kind: 'damage', at, end: next ?? log.size, problem }
       if (next === undefined) return
       log.skipTo(next)

@@ -2,6 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { followsOnDisk, formatHex } from '../../core/tree/zxid.js'
+import { readLog } from '../../server/storage/log/log-reader.js'
 import { describeSkipped } from '../arguments/data-files.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
@@ -54,6 +55,8 @@ function verifyLog(file: string, before: Zxid | undefined): VerifiedLog {
   let newest = before
   let count = 0
   const problems: string[] = []
+  if (readLog(disk, file, (log) => !log.header() && log.isZeroFrom(0) && !log.hasGrown()))
+    problems.push('empty, without a header. A crash leaves such a file, but so does a failed copy')
   for (const part of logParts(file)) {
     if (part.kind === 'damage') {
       problems.push(`bytes ${part.at} to ${part.end} are damaged: ${part.problem}`)

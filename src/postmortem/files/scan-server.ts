@@ -200,11 +200,13 @@ class LogScan {
 
   read(log: LogReader): void {
     if (!log.header()) {
-      const problem = log.isZeroFrom(0)
+      const isEmpty = log.isZeroFrom(0)
+      if (log.hasGrown()) return
+      const problem = isEmpty
         ? 'empty, without a header'
         : 'no transaction log: it does not begin as one does'
       this.server.problems.push(`${this.file}: ${problem}`)
-      this.server.defects.push({ kind: log.isZeroFrom(0) ? 'empty log' : 'unreadable', file: this.file })
+      this.server.defects.push({ kind: isEmpty ? 'empty log' : 'unreadable', file: this.file })
       return
     }
     for (;;) {
@@ -224,6 +226,7 @@ class LogScan {
     const next = log.laterRecord()
     if (problem === undefined && next === undefined) return false
     const isComplete = next === undefined && this.hasEndMark(at)
+    if (log.hasGrown()) return false
     if (isComplete) this.server.defects.push({ kind: 'last record', file: this.file })
     const rest =
       next === undefined && !isComplete

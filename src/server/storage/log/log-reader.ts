@@ -23,6 +23,8 @@ import {
 /** Bytes of a log that are read at a time. */
 const windowSize = 1 << 17
 
+const maxZxid = 2n ** 63n - 1n
+
 type BadRecord = Extract<RecordAt, { kind: 'bad' }>
 
 /** Reads a log, and closes it. */
@@ -123,6 +125,24 @@ export class LogReader {
   /** The offset of the next valid record after this one, if there is any. */
   laterRecord(): number | undefined {
     return nextRecord(this.file, this.size, this.offset + 1)
+  }
+
+  /**
+   * Whether a running server has completed the header or record at this offset since the reader found it missing. What looked
+   * like damage was then only the end of the log. Ask this last, because a server may write at any moment.
+   */
+  hasGrown(): boolean {
+    const start = Buffer.alloc(Math.max(logHeaderSize, 12))
+    this.file.read(start, 0, start.length, this.offset)
+    if (this.offset === 0) return isLogHeader(start)
+    const length = start.readInt32BE(8)
+    const wasComplete = recordAt(this.bytes, this.at, maxZxid).kind === 'earlier'
+    return (
+      !wasComplete &&
+      length >= 32 &&
+      isRecord(this.file, this.offset, length, start.readUInt32BE(4)) &&
+      start.readUInt32BE(0) === 0
+    )
   }
 
   /** Reads on from another offset, such as that of a {@link laterRecord}. */

@@ -96,7 +96,7 @@ export class LogReplay {
   /** A crash between creating a log and writing its header; nothing in it was ever acknowledged. */
   private checkHeadless(name: string, log: LogReader): void {
     const file = inFolder(this.options.folder, name)
-    if (log.size >= logHeaderSize && !log.isZeroFrom(0))
+    if (log.size >= logHeaderSize && !log.isZeroFrom(0) && !log.hasGrown())
       throw new StorageError(file, 'not a transaction log: the header is missing', 'Restore it from a backup')
     this.headless.push(file)
   }
@@ -105,7 +105,7 @@ export class LogReplay {
   private checkRest(name: string, log: LogReader, next: NamedFile | undefined): void {
     if (next?.zxid === this.last + 1n || log.isZeroFrom(log.offset)) return
     const later = log.laterRecord()
-    if (later !== undefined)
+    if (later !== undefined && !log.hasGrown())
       throw this.corrupt(name, log.offset, 'zeros', `valid records follow at byte ${later}`)
   }
 
@@ -115,6 +115,7 @@ export class LogReplay {
     const { last } = this
     const at = log.offset
     const later = log.laterRecord()
+    if (log.hasGrown()) return
     if (later !== undefined) throw this.corrupt(name, at, problem, `valid records follow at byte ${later}`)
     // A log of a later epoch doesn't prove that the torn record was committed (BROADCAST-80).
     if (next !== undefined && next.zxid > last && !followsOnDisk(next.zxid, last))
