@@ -1,4 +1,4 @@
-/** Temporary folders. They are deleted explicitly, at the end of the process or by a signal; only `kill -9` leaves them. */
+/** Temporary folders. They are deleted explicitly, at the end of the process, or by a signal. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,23 +9,36 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 export class ScratchFolder {
   readonly path: string
 
-  /** @param purpose a word of its name */
-  constructor(purpose: string) {
+  /**
+   * @param purpose a word of its name
+   * @param handlesSignals false within somebody else's program, because any listener changes how a signal ends the process
+   */
+  constructor(
+    purpose: string,
+    readonly handlesSignals = true,
+  ) {
     this.path = mkdtempSync(join(tmpdir(), `zoospec-${purpose}-`))
-    if (liveFolders.size === 0) watchProcess('on')
     liveFolders.add(this)
+    updateListeners()
   }
 
   remove(): void {
-    if (liveFolders.delete(this) && liveFolders.size === 0) watchProcess('off')
+    liveFolders.delete(this)
+    updateListeners()
     rmSync(this.path, { recursive: true, force: true })
   }
 }
 
-/** All folders share one listener for the exit and for each signal. The last folder's removal unregisters them. */
-function watchProcess(change: 'on' | 'off'): void {
-  process[change]('exit', removeAll)
-  for (const signal of signals) process[change](signal, removeAndEnd)
+let [watchesExit, watchesSignals] = [false, false]
+
+/** All folders share one listener for the exit and for each signal, which is registered only while a folder needs it. */
+function updateListeners(): void {
+  const needsExit = liveFolders.size > 0
+  const needsSignals = [...liveFolders].some((folder) => folder.handlesSignals)
+  if (needsExit !== watchesExit) process[needsExit ? 'on' : 'off']('exit', removeAll)
+  if (needsSignals !== watchesSignals)
+    for (const signal of signals) process[needsSignals ? 'on' : 'off'](signal, removeAndEnd)
+  ;[watchesExit, watchesSignals] = [needsExit, needsSignals]
 }
 
 function removeAll(): void {

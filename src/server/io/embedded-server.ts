@@ -5,8 +5,9 @@
  */
 import type { Logger } from '../../base/platform/logger.js'
 import { checkAccess } from '../config/check-access.js'
-import { defaultConfig } from '../config/config.js'
-import { setKey } from '../config/read-config.js'
+import { bareKey } from '../config/counting-lines.js'
+import { defaultConfig, type ServerConfig } from '../config/config.js'
+import { ConfigError, setKey } from '../config/read-config.js'
 import type { RunningServer } from '../server.js'
 import { runFakedTicks } from '../../base/io/real-time.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
@@ -71,7 +72,7 @@ export interface EmbeddedServer {
 /**
  * Starts a standalone server in this process, by default on a free port with a temporary folder. Resolves when clients can
  * connect.
- * @throws ConfigError if a key or a value of `config` is invalid
+ * @throws ConfigError if a key or a value of `config` is invalid, has no effect here, or contradicts an option
  * @throws StorageError if the data can't be read, or the folder is in use
  * @throws Error with the code `EADDRINUSE` if the port is taken
  * @example
@@ -90,13 +91,15 @@ export async function startServer(options: EmbeddedServerOptions = {}): Promise<
   const config = { ...defaultConfig(), tickTime: 500, fourLetterWords: ['*'] }
   for (const [key, value] of Object.entries(options.config ?? {}))
     setKey(config, key, String(value), 'config')
-  const { host = '127.0.0.1', logger } = options
+  rejectAdminKeys(config, options)
+  const { logger } = options
   for (const warning of checkAccess(config, new Map(), 'config')) logger?.warn({}, warning)
-  const isForTls = config.secureClientPort !== null && options.config?.['clientPort'] === undefined
-  const { port = isForTls ? null : 0 } = options
+  const host = choose(options, 'host', config, 'clientPortAddress') ?? '127.0.0.1'
+  const port = choose(options, 'port', config, 'clientPort') ?? (config.secureClientPort === null ? 0 : null)
   if (options.config?.['secureClientPortAddress'] === undefined) config.secureClientPortAddress = host
-  const temporary = options.dataDir === undefined ? new ScratchFolder('server') : undefined
-  const dataDir = options.dataDir ?? temporary!.path
+  const ownDataDir = choose(options, 'dataDir', config, 'dataDir')
+  const temporary = ownDataDir === undefined ? new ScratchFolder('server', false) : undefined
+  const dataDir = ownDataDir ?? temporary!.path
   const run: Run = (plain, secure) => {
     const whole = { ...config, secureClientPort: secure }
     return startRunning({
@@ -118,6 +121,32 @@ export async function startServer(options: EmbeddedServerOptions = {}): Promise<
     forget()
     throw error
   }
+}
+
+/** The keys of `config`, which may have Java's prefix. */
+const keysOf = ({ config = {} }: EmbeddedServerOptions): readonly string[] => Object.keys(config).map(bareKey)
+
+/** A setting that can be given as an option or as a key of `config`. Undefined if it is given in neither way. */
+function choose<Option extends 'host' | 'port' | 'dataDir'>(
+  options: EmbeddedServerOptions,
+  option: Option,
+  config: ServerConfig,
+  key: 'clientPortAddress' | 'clientPort' | 'dataDir',
+): EmbeddedServerOptions[Option] {
+  if (!keysOf(options).includes(key)) return options[option]
+  const value = (config[key] ?? undefined) as EmbeddedServerOptions[Option]
+  if (options[option] === undefined || options[option] === value) return value
+  throw new ConfigError(
+    `config: ${key} is ${value}, but the option ${option} is ${options[option]}; expected only one of them`,
+  )
+}
+
+function rejectAdminKeys(config: ServerConfig, options: EmbeddedServerOptions): void {
+  const key = keysOf(options).find((each) => each.startsWith('admin.'))
+  if (key === undefined || !config.adminEnabled) return
+  throw new ConfigError(
+    `config: ${key} has no effect, because an embedded server has no admin server; remove the key, or run zoospec serve`,
+  )
 }
 
 /** Null: no such port. */

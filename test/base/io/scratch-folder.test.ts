@@ -10,14 +10,11 @@ import { onPosix } from '../../support/skips.js'
 const ends = ['exit', 'SIGINT', 'SIGTERM'] as const
 const listeners = () => ends.map((end) => process.listenerCount(end))
 
-test('servers that run one after another, or together, listen once for the end of the process', async (t) => {
+test('servers that run one after another, or together, listen once for the exit, and for no signal', async (t) => {
   const before = listeners()
   const one = await startServer()
   const during = listeners()
-  t.deepEqual(
-    during,
-    before.map((count) => count + 1),
-  )
+  t.deepEqual(during, [before[0]! + 1, ...before.slice(1)])
   const other = await startServer()
   t.deepEqual(listeners(), during)
   await one.stop()
