@@ -57,21 +57,22 @@ async function prepare(t: ExecutionContext) {
   const ofRoot = () =>
     readdirSync(top, { recursive: true, encoding: 'utf8' }).filter((name) => {
       const stats = lstatSync(join(top, name))
-      return stats.uid === 0 && !stats.isSocket()
+      return stats.uid === 0
     })
   return { top, dataDir, folder: join(dataDir, 'version-2'), serve, ofRoot }
 }
 
 asRoot('what root writes into a data directory belongs to its owner, also if root is killed', async (t) => {
-  const { dataDir, folder, serve, ofRoot } = await prepare(t)
+  const { top, dataDir, folder, serve, ofRoot } = await prepare(t)
   t.is(await serve(), undefined)
   t.deepEqual(ofRoot(), [])
 
-  const backup = join(temporaryFolder(t), 'backup')
+  const backup = join(top, 'backup')
   const log = readdirSync(folder).find((name) => name.startsWith('log.'))!
   for (const args of [
     ['log', 'recover', join(folder, log)],
     ['backup', dataDir, '--out', backup],
+    ['postmortem', dataDir, '--recover', join(top, 'saved', 'here')],
     ['restore', backup, dataDir],
   ])
     t.is(runCli(args).status, 0, args[0])

@@ -126,9 +126,9 @@ test('only what servers really answer is compared, and the line names the rest',
   const refusal = 'hash is not executed because it is not in the whitelist.\n'
   t.regex(
     await ask(answering('hash', refusal, refusal, refusal)),
-    /digests \(zk1 and zk2 and zk3 refuse the four-letter word hash; add it to 4lw\.commands\.whitelist\)/,
+    /digests \(zk1 and zk2 and zk3 refuse the four-letter word hash; .*4lw\.commands\.whitelist\)/,
   )
-  t.regex(await ask(answering('srvr', refusal)), /^1 zk1 refuses the four-letter word srvr; add it to 4lw/)
+  t.regex(await ask(answering('srvr', refusal)), /^1 zk1 refuses the four-letter word srvr; .*4lw/)
   t.regex(await ask(answering('hash', '80: 0', '80: 7', '80: 8')), /^1 the digests .* zk2: 7; zk3: 8\n$/)
   t.regex(await ask([{ hidden: '/private' }]), /^0 .*not compared: the contents of 2 znodes/)
 

@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { reserveFile } from '../../server/io/disk/file-owners.js'
 import type { Output } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 
@@ -50,7 +51,7 @@ export function checkWritableFolder(folder: string, name: string): string {
 /** Writes a file, or reports the failure on standard error. */
 export function writeOrReport(file: string, text: string, { aside }: Output): boolean {
   try {
-    writeFileSync(file, text)
+    writeFileSync(reserveFile(file), text)
     return true
   } catch (error) {
     aside.write(`${file} is not written: ${(error as Error).message}\n`)

@@ -6,6 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { AdminError, downloadSnapshot } from '../../server/io/admin-client/admin-client.js'
 import { backUpStopped } from '../../server/io/disk/stopped-data.js'
+import { findHeir, handOver } from '../../server/io/disk/file-owners.js'
 import { StorageError } from '../../server/storage/errors.js'
 import { fileName } from '../../server/storage/names.js'
 import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
@@ -58,6 +59,7 @@ export async function main(
     const path = out ?? `snapshot.${zxid.slice(2)}`
     if (existsSync(path)) throw new InputError(`${path} exists already`)
     renameSync(file, path)
+    handOver(path, findHeir(path))
     output.write(`${path}: ${numbered(znodes, 'znode')} at zxid ${zxid}\n`)
     return 0
   } catch (error) {

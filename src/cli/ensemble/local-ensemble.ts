@@ -4,10 +4,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freeMembers, memberLine } from '../../base/io/ensemble-processes.js'
 import { statusOf } from '../../base/io/four-letter-words.js'
-import { makeFolder } from '../../base/io/make-folder.js'
 import { execCommand, ServerProcess } from '../../base/io/server-process.js'
 import { epochOf } from '../../core/tree/zxid.js'
-import { createFileSync, explainingOwner, findHeir, handOver } from '../../server/io/disk/file-owners.js'
+import { createFileSync, makeOwnedFolder } from '../../server/io/disk/file-owners.js'
 
 interface LocalEnsembleOptions {
   readonly size: number
@@ -39,7 +38,7 @@ const command = execCommand(process.execPath, program, 'serve', '{config}', '--l
 
 /** Creates a member's folder and empty files. If root runs this, they go to the owner of the folder above. */
 function createMemberFiles(folder: string): void {
-  explainingOwner(() => makeFolder(folder, (made) => handOver(made, findHeir(made))))
+  makeOwnedFolder(folder)
   for (const name of ['zoo.cfg', 'myid']) closeSync(createFileSync(join(folder, name)))
 }
 

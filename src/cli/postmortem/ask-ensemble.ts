@@ -90,7 +90,7 @@ async function rolesOf(addresses: readonly Address[]) {
 }
 
 const describeRefusal = (names: readonly string[], word: string): string =>
-  `${names.join(' and ')} ${names.length === 1 ? 'refuses' : 'refuse'} the four-letter word ${word}; add it to 4lw.commands.whitelist`
+  `${names.join(' and ')} ${names.length === 1 ? 'refuses' : 'refuse'} the four-letter word ${word}; allow ${word} in 4lw.commands.whitelist`
 
 /** Names of servers by what they answered; undefined if all answered the same. */
 function disagreement(answers: readonly (readonly [name: string, answer: string])[]): string | undefined {
@@ -120,7 +120,7 @@ async function compareDigests(servers: readonly Address[]): Promise<ComparisonRe
   if (zxid === undefined || having.length < Math.min(2, all.length))
     return {
       skipped: [
-        `digests (${refusing.length > 0 ? describeRefusal(refusing, 'hash') : 'the four-letter word hash has none in common'})`,
+        `digests (${refusing.length > 0 ? describeRefusal(refusing, 'hash') : 'the servers keep no digest of the same zxid'})`,
       ],
     }
   const found = disagreement(having.map(({ name, digests }) => [name, digests.get(zxid)!]))
@@ -197,7 +197,7 @@ async function compareMembers(
     skipped: [
       ...(fewest > asked.length ? [`${numbered(fewest - asked.length, 'other member')} (not asked)`] : []),
       ...(trees.length > 1 && lists.some((list) => list.length === 0)
-        ? ['lists of members (add the four-letter word conf to 4lw.commands.whitelist)']
+        ? ['lists of members (allow the four-letter word conf in 4lw.commands.whitelist)']
         : []),
     ],
   }

@@ -4,8 +4,9 @@
  * `sides` are the groups of servers in a split brain, and `parted` is the zxid at which they diverged. `source` has the tree to
  * keep. A run is a stretch of consecutive zxids in one log file. It is "unfounded" if a gap separates it from all snapshots.
  */
-import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { makeOwnedFolder, reserveFile } from '../../server/io/disk/file-owners.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
@@ -37,7 +38,7 @@ export const saveLost = (found: Postmortem, folder: string): string[] => [...sav
 
 function* saveAll(found: Postmortem, folder: string): Generator<string> {
   const { report, servers, source, findings } = found
-  mkdirSync(folder, { recursive: true })
+  makeOwnedFolder(folder)
   if (report.sides.length === 0) yield* [...saveMissing(found, folder), ...saveZnodes(found, folder)]
   const best = source ?? (report.sides.length === 0 ? bestServer(found) : undefined)
   if (best !== undefined) yield saveTree(found, best, folder, best === source && found.isForked)
@@ -93,8 +94,8 @@ function* saveHistory(found: Postmortem, servers: readonly ServerScan[], parted:
 
 function* saveTransactions({ reading }: Postmortem, segments: readonly Segment[], folder: string) {
   if (segments.length === 0) return
-  mkdirSync(folder, { recursive: true })
-  const file = join(folder, 'transactions.ndjson')
+  makeOwnedFolder(folder)
+  const file = reserveFile(join(folder, 'transactions.ndjson'))
   for (const segment of segments)
     for (const each of transactionsOf(segment, reading))
       appendFileSync(file, `${transactionJson(each, base64)}\n`)
@@ -124,7 +125,7 @@ function* saveZnodes(found: Postmortem, folder: string): Generator<string> {
     const [mzxid, ephemeralOwner] = [node.mzxid, node.ephemeralOwner].map(formatHex)
     const { data, acl, version } = node
     const json = { path, servers, data: base64(data), acl, version, mzxid, ephemeralOwner }
-    appendFileSync(file, `${JSON.stringify(json)}\n`)
+    appendFileSync(reserveFile(file), `${JSON.stringify(json)}\n`)
     count++
   }
   const versions = differences.flatMap(({ path, states }) => states.map((state) => ({ ...state, path })))
@@ -146,8 +147,8 @@ function saveTree(found: Postmortem, server: ServerScan, folder: string, isAlone
   const state = replay(server, found, isAlone)
   if (typeof state === 'string') return `no backup of ${whose}: ${state}`
   const file = join(folder, fileName('snapshot', state.tree.lastProcessedZxid))
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(file, '')
+  makeOwnedFolder(folder)
+  writeFileSync(reserveFile(file), '')
   for (const segment of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, segment)
   return `${file}: a backup with the ${numbered(state.tree.size, 'znode')} of ${whose}`
 }

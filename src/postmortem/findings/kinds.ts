@@ -106,7 +106,8 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   }),
   digest: ({ who, zxids }) => ({
     ...damaged('PROOF-38', `by the digest in ${zxids}, the leader had another tree than the files of ${who}`),
-    doubt: 'this copy may lack files, or the leader’s own tree was wrong',
+    doubt:
+      'this copy may lack files, or the leader’s own tree was wrong. Apache also computes other digests for names that are not ASCII if its locale lacks UTF-8, and then nothing is damaged',
     warning: inMemory,
   }),
   'no logs': ({ zxids }) => ({

@@ -1,5 +1,6 @@
 /** Writes a trace to a file, one event a line. */
 import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs'
+import { reserveFile } from './disk/file-owners.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { lineTracer } from '../trace/trace-codec.js'
 
@@ -22,7 +23,7 @@ export function openTrace(
   onFailure: (message: string) => void = () => {},
   write: (fd: number, bytes: Buffer) => number = writeSync,
 ): TraceFile {
-  const fd = openSync(file, 'w')
+  const fd = openSync(reserveFile(file), 'w')
   let lines = ''
   let size = 0
   let hasFailed = false

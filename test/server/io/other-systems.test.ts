@@ -33,6 +33,9 @@ const windows = `Object.defineProperty(process, 'platform', { value: 'win32' })
 const macOS = `const { existsSync } = fs
   fs.existsSync = (path) => !String(path).startsWith('/proc') && existsSync(path)`
 
+/** A container on macOS shares its host's folders through virtiofs, which can't change the mode of a socket. */
+const virtiofs = `fs.chmodSync = () => { throw Object.assign(new Error('EINVAL: chmod'), { code: 'EINVAL' }) }`
+
 function commandOn(system: string, ...args: readonly string[]): string[] {
   const preload = `import fs from 'node:fs'; import net from 'node:net'; ${system}
     process.getBuiltinModule('node:module').syncBuiltinESMExports()`
@@ -58,7 +61,7 @@ const serves = /"serving"/
 const isTaken = /another server uses this folder: process \d+/
 const long = 'long'.repeat(30)
 
-for (const [name, system] of Object.entries({ Windows: windows, macOS }))
+for (const [name, system] of Object.entries({ Windows: windows, macOS, virtiofs }))
   imitating(`${name}: a server has a folder with a long path to itself until it is killed`, async (t) => {
     const [home, dataDir] = [temporaryFolder(t), join(temporaryFolder(t), long)]
     await fill(dataDir, [['a']])

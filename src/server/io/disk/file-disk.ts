@@ -15,16 +15,15 @@ import {
   writeSync,
 } from 'node:fs'
 import type { Claim, Disk, ReadableFile, WritableFile } from '../../storage/disk.js'
-import { createFileSync, explainingOwner, findHeir, handOver } from './file-owners.js'
+import { createFileSync, explainingOwner, makeOwnedFolder } from './file-owners.js'
 import { lockFolder } from './folder-lock.js'
 import { ThreadedDisk } from './threaded-disk.js'
-import { makeFolder } from '../../../base/io/make-folder.js'
 
 export class FileDisk implements Disk {
   readonly background = new ThreadedDisk()
 
   makeFolder(folder: string): void {
-    explainingOwner(() => makeFolder(folder, (made) => handOver(made, findHeir(made))))
+    makeOwnedFolder(folder)
   }
 
   list(folder: string): readonly string[] {

@@ -5,10 +5,12 @@
 import fs, {
   openSync,
   accessSync,
+  closeSync,
   constants,
   existsSync,
   fchownSync,
   lchownSync,
+  lstatSync,
   readFileSync,
   rmSync,
   type Stats,
@@ -16,6 +18,7 @@ import fs, {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
+import { makeFolder } from '../../../base/io/make-folder.js'
 import { isForbidden } from '../../storage/errors.js'
 
 const sticky = 0o1000
@@ -41,6 +44,17 @@ export function handOver(file: string | number, heir: Owner | undefined): void {
   } catch (error) {
     ignoreUnsupported(error)
   }
+}
+
+/** Creates a folder and its missing parents, each for its heir. */
+export function makeOwnedFolder(folder: string): void {
+  explainingOwner(() => makeFolder(folder, (made) => handOver(made, findHeir(made))))
+}
+
+/** Creates a missing file for its heir, before the caller writes to it. An existing file, link or pipe stays as it is. @returns the path */
+export function reserveFile(path: string): string {
+  if (isRoot() && lstatSync(path, { throwIfNoEntry: false }) === undefined) closeSync(createFileSync(path))
+  return path
 }
 
 /** Some file systems refuse a change of owner even to root. */

@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import {
+  chmodSync,
   closeSync,
   existsSync,
   openSync,
@@ -19,7 +20,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Claim } from '../../storage/disk.js'
 import { isForbidden, reasonOf } from '../../storage/errors.js'
-import { withOwner } from './file-owners.js'
+import { findHeir, handOver, withOwner } from './file-owners.js'
 
 /** A claim is one server's socket file. If nobody listens on it, its process has died, and the file is removed. */
 const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
@@ -38,6 +39,7 @@ export async function lockFolder(folder: string): Promise<Claim> {
   try {
     server = await listen(sockets.prefix + own)
     if (process.platform === 'win32') writeFileSync(join(folder, own), '')
+    else share(join(folder, own))
     for (const name of readdirSync(folder)) {
       const [, pid] = claimName.exec(name) ?? []
       if (pid === undefined || name === own) continue
@@ -78,9 +80,18 @@ function listen(path: string): Promise<Server> {
     const server = createServer((socket) => socket.destroy())
     server.unref()
     server.on('error', reject) // stays attached, because accepting may fail later
-    // Another user's server must be able to tell whether this process has died.
-    server.listen({ path, writableAll: process.platform !== 'win32' }, () => resolve(server))
+    server.listen({ path }, () => resolve(server))
   })
+}
+
+/** Another user's server must be able to connect, to tell whether this process has died. */
+function share(socket: string): void {
+  try {
+    chmodSync(socket, 0o777)
+    handOver(socket, findHeir(socket))
+  } catch {
+    // Some file systems, such as virtiofs, can't change a socket. The lock holds all the same.
+  }
 }
 
 /** Describes the process that has a claim; undefined if it has died. */
