@@ -109,14 +109,14 @@ export class StoredLists {
 
   /** Decides the lists of this start, and stores them. A crash in between leads to the same decision. */
   open({ logged, currentEpoch, acceptedEpoch }: LoadedData): void {
-    const { disk, dataDir, sid, listed } = this.options
+    const { disk, dataDir, sid, listed, own } = this.options
     const decided = this.decide(logged, currentEpoch)
     const { row, active, pending, history } = decided
     // After a reset of the data, new reconfigs get the zxids of overridden ones.
     const reached = makeZxid(acceptedEpoch, acceptedEpoch === 0 ? 0 : lastCounter)
     this.history = { ...history, overridden: history.overridden < reached ? history.overridden : reached }
     this.active = active
-    this.ownLine = decided.listensBy.members.get(sid) ?? this.options.own
+    this.ownLine = decided.listensBy.members.get(sid) ?? own
     // A killed server may have renamed a file that isn't durable yet.
     if (this.written.size > 0) this.change(listFiles.active, () => disk.fsyncFolder(dataDir))
     // RECONFIGURATION-52: a pending list stays until the newer active one of `zoo.cfg` is stored.
@@ -125,8 +125,7 @@ export class StoredLists {
     else this.writePending(pending)
     if (this.written.size > 0 || this.overridden > 0n || versionOf(active) > 0n) this.writeActive(active)
     // RECONFIGURATION-57: the copy would replace the only line with a moved server's new address.
-    const hasMoved =
-      !isWildcard(this.ownLine) && !hasAddressOf(this.ownLine, active.members.get(sid) ?? this.ownLine)
+    const hasMoved = !isWildcard(own) && !hasAddressOf(own, active.members.get(sid) ?? own)
     if (versionOf(active) > versionOf(listed) && !hasMoved) this.copies?.writeActive(active)
     if (row === 'chosen') this.remove(listFiles.chosen)
     this.report(decided)
