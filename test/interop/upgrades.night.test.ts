@@ -4,7 +4,7 @@ import { CreateMode } from '../../spec/vocabulary/index.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
-import { apacheReleases, currentRelease } from '../../tools/install/apache-releases.js'
+import { apacheReleases, newestRelease } from '../../tools/install/apache-releases.js'
 import { create } from '../support/requests.js'
 import { ifInstalled } from '../support/skips.js'
 import { canRun, populate, wholeTree } from './apache.js'
@@ -42,9 +42,9 @@ async function write(t: ExecutionContext, ensemble: MixedEnsemble, sid: number, 
 
 // Advice: Upgrade.
 // Advice: Upgrade. Until then, restart servers when clients write least.
-for (const from of apacheReleases.filter((release) => release !== currentRelease))
-  for (const to of [currentRelease, 'zoospec'] as const) {
-    const run = ifInstalled(canRun(from, currentRelease), 'zookeeper', test.serial)
+for (const from of apacheReleases)
+  for (const to of ([newestRelease, 'zoospec'] as const).filter((release) => release !== from)) {
+    const run = ifInstalled(canRun(from, newestRelease), 'zookeeper', test.serial)
     run(
       `an ensemble goes from ${from} to ${to} server by server, and keeps its data and a session`,
       async (t) => {

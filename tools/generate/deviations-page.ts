@@ -2,7 +2,7 @@
 import { rules } from '../../src/base/io/read-rules.js'
 import { slug } from '../../src/site/render-markdown.js'
 import { sitePages } from '../../src/site/site-pages.js'
-import { currentRelease } from '../install/apache-releases.js'
+import { newestRelease } from '../install/apache-releases.js'
 import { type ApacheBug, isOpen } from '../traceability/apache-bugs.js'
 import { type DeviationNote, type Harm, parseRepairs } from '../traceability/deviation-notes.js'
 import {
@@ -28,7 +28,7 @@ export function deviationsPage(notes: readonly DeviationNote[], bugs: readonly A
 
 This page lists the known deviations of Apache ZooKeeper's server from the rules, worst first by their [harm](../spec/README.md#notes-on-deviations), and [our repairs](#our-repairs) of its protocol.
 
-${formatTable(['harm', 'bugs', `without a known fix in ${currentRelease}`], counts)}
+${formatTable(['harm', 'bugs', `without a known fix in ${newestRelease}`], counts)}
 
 - **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** that only the source does. Other releases may deviate too.
 - An empty \`issue\` cell means that we know of no report.

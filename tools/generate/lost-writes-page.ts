@@ -1,5 +1,5 @@
 /** Formats `docs/lost-writes.md`, the page for operators, from the bugs that lose data. */
-import { currentRelease } from '../install/apache-releases.js'
+import { currentRelease, newestRelease } from '../install/apache-releases.js'
 import { type ApacheBug, concernsReconfig, isOpen } from '../traceability/apache-bugs.js'
 import {
   adviceLimit,
@@ -29,7 +29,7 @@ export function lostWritesPage(losses: readonly ApacheBug[]): string {
 
 ZooKeeper acknowledges a write when a majority of its servers have it on disk. Yet ${losses.length} bugs of Apache's 3.8 and 3.9 can lose a write, or leave servers with different data. Most need a failure at a particular moment.${formatAnchor('seven-ways-in-which-zookeeper-lost-data')}
 
-For ${open.length} of them we know of no fix up to ${currentRelease}, the last [checked release](../spec/README.md#checked-releases). We observed ${observed.length} of those on its servers, and read the others in the source. ${adviceLimit} If your servers differ already, [find out what happened](postmortem.md) before you restart or empty one.
+For ${open.length} of them we know of no fix up to ${newestRelease}, the last [checked release](../spec/README.md#checked-releases). We observed ${observed.length} of those on servers of ${currentRelease} or later, and read the others in the source. ${adviceLimit} If your servers differ already, [find out what happened](postmortem.md) before you restart or empty one.
 
 A learner is a follower or an observer. To catch up, it gets the missing writes (DIFF), an order to cut its log (TRUNC), or a snapshot (SNAP). NEWLEADER and UPTODATE end that exchange.<!-- repository --> \`npx zoospec explore\` plays the films.<!-- /repository -->
 

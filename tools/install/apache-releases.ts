@@ -3,11 +3,14 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../checkout.js'
 
-export const apacheReleases = ['3.8.0', '3.8.7', '3.9.6'] as const
+export const apacheReleases = ['3.8.0', '3.8.7', '3.9.6', '3.9.7'] as const
 export type ApacheRelease = (typeof apacheReleases)[number]
 
 /** The peer of the gate and of the benchmarks. */
 export const currentRelease: ApacheRelease = '3.9.6'
+
+/** The release to which we advise operators to upgrade. */
+export const newestRelease: ApacheRelease = apacheReleases.at(-1)!
 
 /** The spec doesn't describe this release. A test only checks that `zoospec conform` doesn't harm it. */
 export const olderRelease = '3.6.4'

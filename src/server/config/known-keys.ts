@@ -52,6 +52,7 @@ export const knownKeys: readonly KnownKey[] = [
   ...known('transactions are sent to a returning server at once', 'leader.maxConcurrentDiffSyncs'),
   ...known('connections between servers always use TCP keep-alive', 'tcpKeepAlive'),
   ...known('servers never delay small packets', 'leader.nodelay', 'follower.nodelay'),
+  ...known('a multiRead has no limits of its own', 'multiRead.maxOps', 'multiRead.maxResponseBytes'),
   ...known('records of the log have no limit of their own', 'jute.maxbuffer.extrasize'),
   ...known('the leader checks access control lists; clients see no difference', 'enableEagerACLCheck'),
   ...known('requests of closed connections are always dropped', 'request_stale_connection_check'),
