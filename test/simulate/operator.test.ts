@@ -105,6 +105,17 @@ for (const [title, schedule, outcome, mistake, found] of [
     t.regex(`${violation?.rule}: ${violation?.message}`, found)
   })
 
+test.serial(
+  'RECONFIGURATION-52: a sole voter that lists only itself starts under another spelling',
+  async (t) => {
+    const schedule = scripted(3, reconfigure(2000, [2]), edit(4000, 2, { spelling: 'respelled' }))
+    t.like(await runSchedule(schedule), {
+      violation: undefined,
+      operator: { 'return to a static list': 1, 'refusal, then the advised list': undefined },
+    })
+  },
+)
+
 test.serial('RECONFIGURATION-56: a copy with wildcards and an empty server serves on its own', async (t) => {
   const schedule = scripted(1, ...grow, copy(3000, { from: [1, 2], files: 'folder', list: 'wildcard' }))
   t.like(await runSchedule(schedule), {

@@ -73,7 +73,8 @@ export class Operator {
     if (!stored.some(isFromReconfig)) return this.keepMembers(member)
     this.hadReconfig.add(member)
     if (edit !== undefined) this.write(member, edit, stored[0]!)
-    const isStatic = !zooCfg.hasKey && versionOf(zooCfg.active) === 0n
+    // RECONFIGURATION-52: a sole voter's list of only itself can override too, even with the key.
+    const isStatic = (!zooCfg.hasKey || zooCfg.active.members.size === 1) && versionOf(zooCfg.active) === 0n
     if (isStatic && stored.every((list) => hasSameVotes(list, zooCfg.active)))
       this.forgetReconfigs(`server ${member.sid} may return to a static list`)
   }
