@@ -26,7 +26,11 @@ async function logInAs(client: Client, authzid: string): Promise<number> {
 }
 
 for (const release of ['3.9.6', '3.9.7'] as const)
-  ifInstalled(canRun(release), 'zookeeper', test.serial)(
+  ifInstalled(
+    canRun(release),
+    'zookeeper',
+    test.serial,
+  )(
     `TREE-78, TREE-94, TREE-95, AUTHENTICATION-33: the notes are right about Apache ${release}`,
     async (t) => {
       t.timeout(120_000)
@@ -55,7 +59,10 @@ for (const release of ['3.9.6', '3.9.7'] as const)
       const write = async (path: string, data: string) =>
         (await client.request(create(`/zookeeper/quota${path}`, 0, openAcl, Buffer.from(data)))).err
       t.is(await write('/zookeeper_stats', 'count=0,bytes=0'), refusal(ErrorCode.BadArguments))
-      t.deepEqual([await write('/a', ''), await write('/a/zookeeper_stats', '')], [ErrorCode.Ok, ErrorCode.Ok])
+      t.deepEqual(
+        [await write('/a', ''), await write('/a/zookeeper_stats', '')],
+        [ErrorCode.Ok, ErrorCode.Ok],
+      )
       if (release === '3.9.7') t.is(await write('/a/zookeeper_limits', 'count=many'), ErrorCode.BadArguments)
 
       t.is(await logInAs(await open(), 'ann'), ErrorCode.Ok)

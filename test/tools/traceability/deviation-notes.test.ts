@@ -140,7 +140,10 @@ test('each waiver for Apache has a note with its release, which withholds what t
       const isWithheld = waiver.endsWith('details withheld')
       const notes = deviationsOf(id).filter(({ text }) => (text === 'Details withheld.') === isWithheld)
       t.true(
-        notes.some(({ observed }) => observed.includes(release)),
+        // A race may not show in our runs of a release whose code still has it.
+        notes.some(({ observed, read }) =>
+          [...observed, ...(files[1]!.includes(waiver) ? read : [])].includes(release),
+        ),
         `${release}: ${waiver}`,
       )
     }
