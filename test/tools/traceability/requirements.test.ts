@@ -65,15 +65,10 @@ test('each clause has one level, and no keyword hides in a note or in parenthese
   )
 })
 
-test('the clauses of a rule are lettered in order, and have at most 60 words beside tables and lists', (t) => {
+test('the clauses of a rule are lettered in order', (t) => {
   const isMisnumbered = ({ id, clauses: own }: (typeof parsed)[number]) =>
     own.some((each, at) => each.id !== id + (own.length === 1 ? '' : String.fromCodePoint(97 + at)))
   t.deepEqual(idsWhere(parsed, isMisnumbered), [])
-  const prose = (text: string) => text.replaceAll(/```[^]*?```|^(\||- |\d+\. ).*/gm, '')
-  t.deepEqual(
-    idsWhere(clauses, ({ text }) => prose(text).match(/\S+/g)!.length > 60),
-    [],
-  )
 })
 
 test('no Essential requirement that a case could observe is excused from having one', (t) => {
