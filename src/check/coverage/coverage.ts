@@ -61,6 +61,8 @@ export class Coverage {
   readonly mixed = new Map<string, boolean>()
   /** The rules that the transitions of the unchanged machines name. */
   readonly specRules = new Set<string>()
+  /** How often {@link differ} was called. */
+  differences = 0
   /** Set by a model that chooses its requests while it runs. */
   describeSent = (): readonly string[] => []
   private readonly counts: MutableCount[] = []
@@ -121,6 +123,7 @@ export class Coverage {
    */
   differ(taken: readonly Transition[], bySpec: readonly Transition[] = []): void {
     this.exercised = true
+    this.differences++
     this.keeping?.push(differenceMark)
     for (const transition of [...taken, ...bySpec.filter((each) => !this.displaced.has(each))]) {
       const count = this.counts[this.numbers.get(transition)!]!

@@ -18,6 +18,8 @@ export interface ExploreOptions {
   readonly workers?: number
   /** The module from which worker threads build the same state space. */
   readonly source?: SpaceSource | undefined
+  /** Whether the calling thread only coordinates, although it has the space (false). This needs a `source`. */
+  readonly onlyCoordinates?: boolean
   /** Distinct states that one worker finds before the others start (0). */
   readonly aloneUntil?: number
   /** The depth limit: states at this depth are found, but not expanded. */

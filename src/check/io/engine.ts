@@ -103,12 +103,12 @@ async function explore(
 ): Promise<CheckResult> {
   // A user's code may loop forever. In a worker thread, a second Ctrl-C still ends it.
   const runsUserCode = request.variant !== undefined || isModelFile(request.model)
-  const source = sourceOf(request)
-  return check(runsUserCode ? source : space, {
+  return check(space, {
     request,
     workers,
     aloneUntil,
-    source: workers > 1 ? source : undefined,
+    onlyCoordinates: runsUserCode,
+    source: runsUserCode || workers > 1 ? sourceOf(request) : undefined,
     maxViolations,
     signal,
     progress,

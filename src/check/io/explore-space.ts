@@ -25,13 +25,13 @@ const initialCapacity = 100_000
  */
 export async function check(given: Space | SpaceSource, options: ExploreOptions): Promise<CheckResult> {
   const { workers = 1, aloneUntil = 0 } = options
-  const exploresInThisThread = !('module' in given)
-  const source = exploresInThisThread ? options.source : given
+  const exploresInThisThread = !('module' in given || options.onlyCoordinates)
+  const source = 'module' in given ? given : options.source
   if (workers > 1 && source === undefined)
     throw new Error(
       'worker threads need a module that builds the state space; pass its source, or use one worker',
     )
-  const space = exploresInThisThread ? given : await makeSpace(given)
+  const space = 'module' in given ? await makeSpace(given) : given
   const settings = settingsOf(options)
   const shared = makeSharedCounters(workers)
   const usesCheckpoint = options.checkpoint !== undefined || options.resume !== undefined

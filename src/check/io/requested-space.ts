@@ -5,6 +5,9 @@ import { didYouMean, InputError } from '../model/input-error.js'
 import { loadModel, loadProcedure } from './model-file.js'
 import { spaceOfModel } from '../systems/recipes/recipe-space.js'
 import type { Space, SpaceSource } from '../model/space.js'
+import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import type { ModelOption } from '../model/model-options.js'
+import { NetworkSpace } from '../spaces/network-space.js'
 import { loadVariant } from './variant-file.js'
 import { forGoal } from '../systems/variant-checks.js'
 import { systemNamed } from '../systems/systems-table.js'
@@ -33,7 +36,18 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     throw new InputError(
       `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
     )
-  return spaceOrFailedStart(system.name, () => system.make(bounds, forGoal(variant, goal)))
+  const space = spaceOrFailedStart(system.name, () => system.make(bounds, forGoal(variant, goal)))
+  if (space instanceof NetworkSpace) space.family = findFamily(system, request)
+  return space
+}
+
+/** The request without its budget. Mixed versions, prompt steps and lagging learners cache further results, which can't be reused. */
+function findFamily({ name, bounds: options }: ModelOption, request: ModelRequest): string | undefined {
+  const { upgrade, messages, lagging } = request.bounds
+  if (upgrade || lagging || messages === false) return undefined
+  if (!Object.values(options).some(({ isBudget }) => isBudget)) return undefined
+  const shape = Object.entries(request.bounds).filter(([bound]) => !options[bound]?.isBudget)
+  return `${name} ${request.variant} ${keyOfBounds(Object.fromEntries(shape))}`
 }
 
 /** The source from which other threads make the space. */

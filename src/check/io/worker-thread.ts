@@ -5,9 +5,12 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { type CallResult, invoke, type ThreadMessage, type PoolWorkerStart } from './worker-pool.js'
 import { thisThread } from './memory.js'
 import { makeSpace } from './make-space.js'
+import { ReusedSpaces } from './reused-spaces.js'
 import { makeSharedCounters } from '../engine/shared-counters.js'
 import { ExplorerWorker } from '../engine/worker.js'
 import { takeWalks, type WalkRequest, type WalkStart } from './walk-space.js'
+
+const spaces = new ReusedSpaces()
 
 if (parentPort !== null) await main(parentPort, workerData as Start)
 
@@ -25,7 +28,7 @@ async function main(port: MessagePort, start: Start): Promise<void> {
 async function walkEach(port: MessagePort): Promise<void> {
   for await (const [{ source, options }] of on(port, 'message') as AsyncIterable<[WalkRequest]>) {
     const walks = { options, shared: makeSharedCounters(1), first: 0, stride: 1, thread: 0 }
-    port.postMessage(await takeWalks(await makeSpace(source), walks))
+    port.postMessage(await takeWalks(spaces.reuse(await makeSpace(source)), walks))
   }
 }
 
@@ -53,7 +56,8 @@ async function workerFor({
   shared,
   number,
 }: PoolWorkerStart): Promise<ExplorerWorker> {
-  return new ExplorerWorker(await makeSpace(source), table, options, shared, number, thisThread)
+  const space = spaces.reuse(await makeSpace(source))
+  return new ExplorerWorker(space, table, options, shared, number, thisThread)
 }
 
 function plainError(error: unknown) {

@@ -20,6 +20,8 @@ export interface BoundOption {
   readonly isRaisedAlone?: true
   /** Whether the bound counts faults. These are tried first, since most mistakes need one. */
   readonly fault?: true
+  /** Whether the bound only initializes a counter of the environment, so that no step's result depends on it. */
+  readonly isBudget?: true
   /** Events of the machines that the bound brings about: `DISK_ERROR`, or `follower CLIENT` for one machine only. */
   readonly brings?: readonly string[]
 }

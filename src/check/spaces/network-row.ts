@@ -27,7 +27,7 @@ export abstract class NetworkRow extends Space {
   protected stepCount = 0
 
   constructor(
-    protected readonly network: AnyNetwork,
+    protected network: AnyNetwork,
     symmetry: boolean,
   ) {
     const n = network.processes.length

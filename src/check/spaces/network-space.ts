@@ -34,10 +34,12 @@ export function networkSpace<Local, Event, Message, World, Note, View>(
 }
 
 export class NetworkSpace extends NetworkRow {
-  readonly plain: AnyModel
+  plain: AnyModel
   readonly components: readonly Components[]
   readonly reductions: readonly string[]
   readonly kinds: readonly string[]
+  /** Spaces of one family differ only in their budgets of requests and faults, so they can share memo tables. */
+  family: string | undefined
   private readonly verdicts: NetworkVerdicts
   private readonly regions: Regions
   /** Lane, sender and receiver of each channel, at `slot * 3`. */
@@ -60,6 +62,21 @@ export class NetworkSpace extends NetworkRow {
     )
     this.reductions = this.symmetry === null ? [] : ['symmetry']
     this.ends = endsOfChannels(n, this.slots)
+  }
+
+  /** The number of memoized steps and states of the environment, as a measure of memory. Infinite if they must not be kept. */
+  get memoSize(): number {
+    const { after, worlds, overviews, isReusable } = this.tables
+    return isReusable ? after.length + worlds.count + overviews.count / 8 : Infinity
+  }
+
+  /** Becomes the space `other`, which must be of the same {@link family}, and keeps the memo tables. */
+  reuseFor(other: NetworkSpace): this {
+    this.network = other.network
+    this.plain = other.plain
+    this.tables.reuseFor(other.network)
+    this.waivedInWalks.clear()
+    return this
   }
 
   /** The plain model, which describes steps. */

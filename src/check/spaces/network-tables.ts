@@ -14,6 +14,8 @@ import { CachedWorldSteps } from './world-steps.js'
 export const refusal = 0
 const unknownStep = -1
 
+const noEntries = () => ({ steps: new Set<number>(), ownSteps: [] as number[], busy: [] as number[] })
+
 /** A `key` identifies a process together with its state: `local * n + process`. */
 export class NetworkTables extends NetworkValues {
   /** For each step: the new state of the process, and the index of its effects in `effects`. */
@@ -33,8 +35,8 @@ export class NetworkTables extends NetworkValues {
 
   /** The memo tables of the methods below. Each returns -1 for an entry that isn't computed yet. */
   private readonly ownStepsAt = new Column()
-  private readonly steps = new PairTable()
-  private readonly arrivals = new PairTable()
+  private steps = new PairTable()
+  private arrivals = new PairTable()
   private readonly arrivalKinds = new Column()
   private readonly learnt = new PairTable()
   private readonly connected = new Column()
@@ -42,10 +44,41 @@ export class NetworkTables extends NetworkValues {
   private readonly queued = new PairTable()
   private readonly reachable = new Column()
   private readonly silent = new Column()
+  /** The entries in which a variant differs from the spec: steps, and indexes of `ownStepsAt` and `busy`. */
+  private differing = noEntries()
+  /** The differences that the coverage had counted before this run, or that belong to those entries. */
+  private explained: number
 
   constructor(network: AnyNetwork) {
     super(network)
     this.world = new CachedWorldSteps(this)
+    this.explained = this.differences
+  }
+
+  /**
+   * False if an exception has left a step half stored, or if another table may hide a difference from the spec. The environment
+   * of a restoration, for example, steps a machine of its own.
+   */
+  get isReusable(): boolean {
+    return this.effectsAt.length === this.after.length && this.explained === this.differences
+  }
+
+  /**
+   * Prepares the tables for another run, of a network that differs only in its budget. Entries in which a variant differs from
+   * the spec are forgotten, because computing them is what tells the run's coverage about the difference.
+   */
+  reuseFor(network: AnyNetwork): void {
+    const { steps, ownSteps, busy } = this.differing
+    this.network = network
+    this.differing = noEntries()
+    this.explained = this.differences
+    this.uses.fill(0)
+    this.world.forgetFlags()
+    for (const key of ownSteps) this.ownStepsAt.set(key, -1)
+    for (const at of busy) this.busy.set(at, -1)
+    if (steps.size === 0) return
+    this.steps = this.steps.filter((step) => !steps.has(step))
+    this.arrivals = this.arrivals.filter((step) => !steps.has(step))
   }
 
   /** The transitions taken so far. */
@@ -81,7 +114,9 @@ export class NetworkTables extends NetworkValues {
     const at = key * this.network.lanes + lane
     const known = this.busy.get(at)
     if (known !== -1) return known === 1
+    const before = this.unexplained
     const busy = this.network.isBusy?.(key % this.n, this.localOf(key), lane) ?? false
+    if (this.explain(before)) this.differing.busy.push(at)
     this.busy.set(at, busy ? 1 : 0)
     return busy
   }
@@ -158,6 +193,21 @@ export class NetworkTables extends NetworkValues {
     return bits
   }
 
+  private get differences(): number {
+    return this.network.coverage?.differences ?? 0
+  }
+
+  private get unexplained(): number {
+    return this.differences - this.explained
+  }
+
+  /** Attributes the differences since `unexplained` was `before` to the entry just computed. Returns whether there were any. */
+  private explain(before: number): boolean {
+    const added = this.unexplained - before
+    this.explained += added
+    return added > 0
+  }
+
   private arrivalKey(from: number, lane: number, token: number): number {
     return (token * this.network.lanes + lane) * this.n + from
   }
@@ -168,12 +218,15 @@ export class NetworkTables extends NetworkValues {
   }
 
   private findOwnSteps(key: number): number {
+    const [{ differences }, before] = [this, this.unexplained]
     const allowed: number[] = []
     for (const event of this.network.events(key % this.n, this.localOf(key))) {
       const number = this.events.intern(event)
       const step = this.step(key, number)
       if (step !== refusal) allowed.push(number, step, this.kinds.of(kindOf(event, 'event')))
     }
+    this.explain(before)
+    if (this.differences > differences) this.differing.ownSteps.push(key)
     const at = this.ownSteps.length
     this.ownSteps.push(allowed.length / 3)
     for (const word of allowed) this.ownSteps.push(word)
@@ -182,11 +235,12 @@ export class NetworkTables extends NetworkValues {
   }
 
   private makeStep(key: number, event: number): number {
-    const { network } = this
+    const { network, unexplained: before } = this
     const make = () => network.step(key % this.n, this.localOf(key), this.events.value(event))
     const { outcome: step, taken } = network.coverage?.keep(make) ?? { outcome: make(), taken: [] }
     const number = step === null ? refusal : this.keepStep(key % this.n, step)
     if (step !== null) this.transitions[number] = taken
+    if (this.explain(before)) this.differing.steps.add(number)
     this.steps.add(key, event, number)
     return number
   }

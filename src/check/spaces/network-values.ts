@@ -26,7 +26,7 @@ export class NetworkValues {
   private readonly overview: Int32Array
   private readonly viewIds = new Column()
 
-  constructor(readonly network: AnyNetwork) {
+  constructor(public network: AnyNetwork) {
     this.n = network.processes.length
     this.overviews = new TupleTable(this.n + 1)
     this.overview = new Int32Array(this.n + 1)

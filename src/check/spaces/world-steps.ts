@@ -39,7 +39,7 @@ export class CachedWorldSteps {
   /** One entry for each overview: the number of its steps, then their indexes in `steps`. */
   readonly entries = new Pool()
   readonly steps: NumberedWorldStep[] = []
-  private readonly knownFlags = new Column()
+  private knownFlags = new Column()
   private readonly entryAt = new Column()
   private readonly stepNumbers = new Map<string, number>()
   private readonly parts: readonly RememberedPart[]
@@ -58,6 +58,11 @@ export class CachedWorldSteps {
     const at = this.make(overview)
     this.entryAt.set(overview, at)
     return at
+  }
+
+  /** Forgets the flags, because a goal depends on the budget with which the model has started. */
+  forgetFlags(): void {
+    this.knownFlags = new Column()
   }
 
   flags(overview: number): number {

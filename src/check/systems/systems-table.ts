@@ -24,7 +24,13 @@ import { answers, type AnswersBounds, defaultAnswersBounds } from './answers-sys
 import { broadcast } from './broadcast-system.js'
 import { composed } from './composed-system.js'
 import { electionSystem } from './election-system.js'
-import { type Bounds, type ComposedBounds, defaultBounds, defaultComposedBounds } from './ensemble-bounds.js'
+import {
+  type Bounds,
+  type ComposedBounds,
+  defaultBounds,
+  defaultComposedBounds,
+  noCounts,
+} from './ensemble-bounds.js'
 import { ensemble } from './ensemble-system.js'
 import { ProcedureNetworkSpace } from './lists/procedure-network-space.js'
 import { spaceOfModel } from './recipes/recipe-space.js'
@@ -113,6 +119,8 @@ const atLeastOne = ['servers', 'rounds', 'capacity', 'clients']
 
 const faults = ['crashes', 'partitions', 'silences', 'errors']
 
+const budgets = [...Object.keys(noCounts), 'epochs', 'requests']
+
 /** The machines' events that each bound enables. */
 const brings: Partial<Record<keyof typeof about, readonly string[]>> = {
   observers: ['OBSERVERINFO', 'INFORM', 'INFORMANDACTIVATE'],
@@ -148,6 +156,7 @@ function boundsFrom(defaults: Partial<EnsembleBounds>, more: Partial<BoundOption
         ...(['servers', 'observers', 'promoted'].includes(name) ? { max: maxServers } : {}),
         ...(name === 'symmetry' ? { reduces: true } : {}),
         ...(faults.includes(name) ? { fault: true } : {}),
+        ...(budgets.includes(name) ? { isBudget: true } : {}),
         ...(name in brings ? { brings: brings[name as keyof typeof about] } : {}),
         ...more,
       },

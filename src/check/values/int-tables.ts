@@ -56,6 +56,18 @@ export class PairTable {
     this.count++
   }
 
+  /** A copy with only the pairs whose value passes the test. */
+  filter(isKept: (value: number) => boolean): PairTable {
+    const { words } = this
+    const copy = new PairTable()
+    copy.words = new Int32Array(words.length).fill(-1)
+    copy.mask = this.mask
+    for (let base = 0; base < words.length; base += 3)
+      if (words[base + 2] !== -1 && isKept(words[base + 2]!))
+        copy.add(words[base]!, words[base + 1]!, words[base + 2]!)
+    return copy
+  }
+
   private grow(): void {
     const old = this.words
     this.words = new Int32Array(old.length * 2).fill(-1)
