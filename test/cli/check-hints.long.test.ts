@@ -31,7 +31,7 @@ async function run(file: string, flags: string, isDry = false) {
     return isDry ? { ...result, verdict: 'holds', exhausted: true } : result
   }
   const output = kept()
-  const args = ['--variant', file, ...flags.split(' ').filter(Boolean)]
+  const args = ['--variant', file, '--verbose', ...flags.split(' ').filter(Boolean)]
   const code = await checkWith({ ...engine, runCheck }, args, output, new AbortController().signal)
   return { code, asked, text: output.text().replace(/\s+/g, ' ') }
 }

@@ -14,7 +14,7 @@ import { atNight } from '../support/skips.js'
 async function check(t: ExecutionContext, flags: string, ...more: string[]) {
   t.timeout(900_000)
   const output = kept()
-  const args = ['--model', 'ensemble', '--workers', '2', ...flags.split(' '), ...more]
+  const args = ['--model', 'ensemble', '--workers', '2', '--verbose', ...flags.split(' '), ...more]
   const code = await checkWith(engine, args, output, new AbortController().signal)
   return { code, text: output.text().replaceAll(/\n {15}/g, ' ') }
 }
@@ -191,3 +191,25 @@ for (const name of ['batched-acks', 'log-then-leave', 'flexible-quorums', 'witne
     const { code, text } = await check(t, '--proof --no-beyond --variant', exampleFile(name))
     t.is(code, 0, text)
   })
+
+test.serial(
+  'a departure in a failover is reported before any search, and stays in the verdict',
+  async (t) => {
+    const [stop, output] = [new AbortController(), kept()]
+    const write = (text: string) => (text.startsWith('warning:') && stop.abort(), output.aside.write(text))
+    const walkEach = () => t.fail('the search has begun') as never
+    const bounds = '--model ensemble --servers 2 --epochs 1 --crashes 0 --history 0'.split(' ')
+    const args = ['--variant', 'spec/variants/zookeeper-4643.ts', ...bounds]
+    t.is(await checkWith({ ...engine, walkEach }, args, { ...output, aside: { write } }, stop.signal), 3)
+    t.regex(output.said().replaceAll(/\s+/g, ' '), /warning: .* leaves the proof .*PROOF-37/)
+    t.regex(output.text(), /\nverdict on zookeeper-4643: unfinished; it leaves the proof/)
+  },
+)
+
+test.serial('a pass that leaves the proof shows the steps, and its verdict warns', async (t) => {
+  const output = kept()
+  const file = variantFile(t, 'machines: { leader: withoutEpoch }')
+  const args = ['--model', 'ensemble', '--variant', file, ...small.split(' ')]
+  t.is(await checkWith(engine, args, output, new AbortController().signal), 0)
+  t.regex(output.text(), /★[^]*\noutside the proof after step 19[^]*\nverdict on change: .*may be unsafe/)
+})

@@ -20,7 +20,16 @@ test('a violation that four models find is printed once, and reported with the c
   const output = kept()
   t.is(await checkWith(engine, ['--variant', ackEarly, ...small, '--out', out], output, never), 1)
   t.is(output.text().match(/^violated after step/gm)?.length, 1)
-  t.is(output.text().match(/^BROADCAST-77 .*, as above$/gm)?.length, 3)
+  t.regex(output.text(), /^The check of reconfiguration, restoration and answers .* BROADCAST-77/m)
+  t.regex(
+    output
+      .text()
+      .match(/^ +\d+ .*★.*/gm)!
+      .join('\n'),
+    /^.*server 2 takes PROPOSAL.*$/,
+  )
+  t.true(output.text().split('\n').length <= 35, output.text())
+  t.notRegex(output.text(), /nothing|collisions|generated/)
 
   const report = readFileSync(join(out, 'report.md'), 'utf8')
   t.regex(report, /^## ack-early: violated\n/)

@@ -99,7 +99,7 @@ for (const [cause, fields] of Object.entries({
 
 test.serial('among several models, one that is not exercised takes one line', async (t) => {
   const machines = 'wire: patch({}), client: provide({ actions: { failAll: () => {} } })'
-  const { code, text } = await run(t, `bounds: {}, machines: { ${machines} }`, [])
+  const { code, text } = await run(t, `bounds: {}, machines: { ${machines} }`, ['--verbose'])
   t.is(code, 1)
   t.regex(text, /^not exercised: wire: the variant changes no transition.*\n\S/m)
 })

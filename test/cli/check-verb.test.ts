@@ -146,7 +146,7 @@ test('a variant that no model shows, or with a bound that no model has, is refus
 
 test('a check that holds exits with 0 and reports its coverage; progress goes to standard error', async (t) => {
   const output = kept()
-  t.is(await checkWith(smallEngine(), [], output, never), 0)
+  t.is(await checkWith(smallEngine(), ['--verbose'], output, never), 0)
   t.regex(
     output.text(),
     /^holds: lease, no lease, servers 1\n {2}states +\d+ generated, \d+ distinct, depth \d+/m,
@@ -158,7 +158,7 @@ test('a check that holds exits with 0 and reports its coverage; progress goes to
 inGate(test)(
   'walks that find nothing prove nothing: they say so, and exit with 0, as they did what was asked',
   async (t) => {
-    const args = '--model session --walk --states 2000 --depth 20 --workers 1'.split(' ')
+    const args = '--model session --walk --states 2000 --depth 20 --workers 1 --verbose'.split(' ')
     const output = kept()
     t.is(await checkWith(engine, args, output, never), 0)
     t.regex(output.text(), /^found nothing: session, sessions 2/)
@@ -188,7 +188,7 @@ test('a violation exits with 1, is shown and saved, and replays', async (t) => {
   const out = join(temporaryFolder(t), 'found')
   const output = kept()
   t.is(await checkWith(smallEngine(), ['--model', 'lease', '--lease', '--out', out], output, never), 1)
-  t.regex(output.text(), /^violated: lease, lease, servers 1/)
+  t.regex(output.text(), /^violated: lease with --lease and 1 server\n/)
   t.regex(
     output.text(),
     /violated after step 7: LEASE-9 at most one client works\n {2}client 1 and client 2 both work/,

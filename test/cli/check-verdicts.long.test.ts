@@ -29,7 +29,12 @@ export const variant = defineVariant({
 
 async function run(...args: string[]): Promise<{ readonly code: number; readonly text: string }> {
   const output = kept()
-  const code = await checkWith(engine, [...args, '--workers', '1'], output, new AbortController().signal)
+  const code = await checkWith(
+    engine,
+    [...args, '--workers', '1', '--verbose'],
+    output,
+    new AbortController().signal,
+  )
   return { code, text: output.text() }
 }
 
@@ -78,7 +83,7 @@ test.serial('a change that holds at its bounds and breaks at larger ones is viol
   const small = ['--variant', change, '--model', 'ensemble', '--crashes', '0', '--workers', '1']
   const output = kept()
   t.is(await checkWith(engine, small, output, new AbortController().signal), 1)
-  t.regex(output.text(), /^violated: ensemble with --\w+ 1\n/)
+  t.regex(output.text(), /^violated: ensemble with 3 servers, /)
   t.regex(output.text(), /\nBROADCAST-28 is violated after /)
 })
 

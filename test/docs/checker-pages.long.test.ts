@@ -15,5 +15,5 @@ test('the README quotes the exploration of docs/check.md, which the night repeat
   const claim = /all ([\d,]+) states of (\d) servers with (\d) elections, (\d) writes and (\d) crashes/
   const [, states, servers, epochs, writes, crashes] = claim.exec(readFileSync('README.md', 'utf8'))!
   const flags = `--servers ${servers} --epochs ${epochs} --transactions ${writes} --crashes ${crashes}`
-  t.regex(readFileSync('docs/check.md', 'utf8'), new RegExp(`${flags}\nholds: .*\n.* ${states} distinct`))
+  t.regex(readFileSync('docs/check.md', 'utf8'), new RegExp(`${flags}\nholds: .*\n.* all ${states} states`))
 })

@@ -120,7 +120,7 @@ test.serial('a run continues from a checkpoint of 985c210', async (t) => {
   t.teardown(() => process.chdir(checkout))
   const goOn = async () => {
     const output = kept()
-    const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume'.split(' ')
+    const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume --verbose'.split(' ')
     await checkWith(engine, args, output, never)
     return output.text()
   }

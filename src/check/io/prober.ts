@@ -6,7 +6,7 @@
 import type { CoverageSummary } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { CheckResult } from '../engine/check-result.js'
-import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
+import { type Bounds, flagsBeyond, isIncluded, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import type { SearchBudget } from '../larger-bounds/search-budget.js'
 import { isDecided, smallStates } from '../larger-bounds/small-corners.js'
@@ -77,9 +77,9 @@ export class Prober {
   ) {}
 
   /** Explores the states of some bounds, up to the limit. */
-  async explore(bounds: Bounds, { stop = this.signal, states = Infinity } = {}): Promise<Probe> {
+  async explore(bounds: Bounds, { stop = this.signal, states = maxStates(bounds) } = {}): Promise<Probe> {
     const signal = AbortSignal.any([this.signal, stop])
-    const options = { ...oneThread, states: Math.min(states, maxStates(bounds), this.budget.states) }
+    const options = { ...oneThread, states: Math.min(states, this.budget.states) }
     const run = (at: Bounds) =>
       this.engine.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
@@ -92,13 +92,37 @@ export class Prober {
   }
 
   /** Explores the combinations that fit, in their order, until one has a violation. */
-  async exploreSmall(combinations: readonly Bounds[], stop: AbortSignal): Promise<readonly Probe[]> {
+  async exploreSmall(
+    combinations: readonly Bounds[],
+    earlier: readonly Probe[],
+    stop: AbortSignal,
+  ): Promise<readonly Probe[]> {
     const own = { bounds: this.request.bounds, complete: true }
     const probes: Probe[] = []
     for (const bounds of combinations) {
       if (stop.aborted || this.signal.aborted || probes.some(isBroken)) break
-      if (!isDecided(bounds, [own, ...probes]))
-        probes.push({ ...(await this.explore(bounds, { stop })), isSmall: true })
+      if (isDecided(bounds, [own, ...probes])) continue
+      const same = earlier.find((each) => each.complete && keyOfBounds(each.bounds) === keyOfBounds(bounds))
+      probes.push({ ...(same ?? (await this.explore(bounds, { stop }))), isSmall: true })
+    }
+    return probes
+  }
+
+  /** Explores each bounds that no complete run includes, until one has a violation. Together, they get the states of two runs. */
+  async exploreInTurn(
+    all: readonly Bounds[],
+    earlier: readonly Probe[],
+    { states, stop, onBegin }: { states: number; stop: AbortSignal; onBegin: (bounds: Bounds) => void },
+  ): Promise<readonly Probe[]> {
+    const probes: Probe[] = []
+    let left = 2 * states
+    for (const bounds of all) {
+      if (left <= 0 || stop.aborted || this.signal.aborted || probes.some(isBroken)) break
+      const explored = [this.request, ...[...earlier, ...probes].filter(({ complete }) => complete)]
+      if (explored.some((each) => isIncluded(bounds, each.bounds))) continue
+      onBegin(bounds)
+      probes.push(await this.explore(bounds, { stop, states: Math.min(states, left) }))
+      left -= probes.at(-1)!.states
     }
     return probes
   }
@@ -141,6 +165,8 @@ export class Prober {
 
   /** Shrinks a violation's bounds towards the variant's own. Prefers breadth-first search to walks, for a shortest path. */
   async fewestFlags(found: Probe): Promise<Probe> {
+    // Smaller bounds would need almost as many states, so the user would wait for the verdict several times.
+    if (found.states > 2 * smallStates) return found
     const isError = ({ broken }: Probe) => broken?.violation.kind === 'error'
     const reproduces = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
     const preferSearch = async (probe: Probe) => {
@@ -211,7 +237,8 @@ export class Prober {
       return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(reproduces)
     for (const bounds of all) {
       if (this.signal.aborted) break
-      const probe = await this.explore(bounds, { states: Math.max(quickStates, 2 * states) })
+      const limit = Math.min(maxStates(bounds), Math.max(quickStates, 2 * states))
+      const probe = await this.explore(bounds, { states: limit })
       if (reproduces(probe)) return probe
     }
     return undefined

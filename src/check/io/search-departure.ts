@@ -5,11 +5,12 @@
 import { amount } from '../../base/text/format-numbers.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import { cornersAround } from '../larger-bounds/corners.js'
+import { listFailovers } from '../larger-bounds/leads.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { formatStates, refinementRule, refinements, type ProofComparison } from '../proof/within-proof.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { CheckOptions, Engine } from './engine.js'
-import { fewWalks, oneThread, Prober } from './prober.js'
+import { fewWalks, maxServers, oneThread, Prober } from './prober.js'
 import type { CompleteRun } from './search-larger-bounds.js'
 import { searchBeyond } from './variant-search.js'
 
@@ -21,15 +22,35 @@ export interface DepartureSearch {
   readonly options: CheckOptions
   readonly signal: AbortSignal
   onProgress(progress: Progress): void
+  /** Called with the part of the comparison that runs now. */
+  onProbe(doing: string): void
 }
 
 /** Unless the search is thorough, it adds only seconds to a check of any size. */
 const maxStates = 150_000
+const maxFailoverStates = 30_000
 
 const refined = (request: ModelRequest): ModelRequest => ({
   ...request,
   model: refinements.get(request.model)!,
 })
+
+/** Compares small bounds that include a failover, where most unsafe changes leave the proof. Returns a departure, if it finds one. */
+export async function findDepartureInFailover(
+  on: Engine,
+  { request, model }: Omit<CompleteRun, 'result'>,
+  signal: AbortSignal,
+): Promise<ProofComparison | undefined> {
+  const prober = new Prober(on, refined(request), model, signal)
+  for (const bounds of listFailovers(request.bounds, model)) {
+    // Quorums may fix a larger number of servers, whose failovers are no longer small.
+    if (Number(bounds['servers']) >= maxServers) continue
+    const probe = await prober.explore(bounds, { states: maxFailoverStates })
+    if (probe.broken?.violation.rule === refinementRule)
+      return departed(probe.broken, ` with ${prober.flagsFor(probe)}`.replace(/^ with $/, ''))
+  }
+  return undefined
+}
 
 /** @param run a run of `ensemble` or `reconfiguration` without a violation */
 export async function searchDeparture(
@@ -40,12 +61,14 @@ export async function searchDeparture(
   const { isThorough, hasCorners, options, signal } = search
   const own = refined(request)
   const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: maxStates }
+  search.onProbe('within its bounds')
   const result = await on.runCheck(own, limits, (progress) => search.onProgress(progress), signal)
   if (result.violations[0] !== undefined) return departed(result.violations[0], '')
   const states = formatStates(result.distinct, result.exhausted)
   if (isCutShort(result, search)) return { verdict: 'open', says: `only ${states} were explored` }
   if (!hasCorners) return { verdict: 'within', says: `in ${states}` }
 
+  search.onProbe('in the corners')
   const beyond = isThorough
     ? await inCorners(on, { request: own, model, result: { ...result, verdict: 'holds' } }, search)
     : await byWalks(
@@ -65,11 +88,18 @@ const isCutShort = ({ exhausted, stopped }: CheckResult, { isThorough, signal }:
 async function inCorners(
   on: Engine,
   run: CompleteRun,
-  { options, signal }: DepartureSearch,
+  search: DepartureSearch,
 ): Promise<ProofComparison | string> {
-  const { broken, repeat, corners } = (
-    await searchBeyond(on, run, { workers: options.workers, signal, isThorough: true })
-  ).ahead
+  const { options, signal } = search
+  const onProbe = (doing: string, share?: number) =>
+    search.onProbe(share === undefined ? doing : `${Math.floor(100 * share)} % done, ${doing}`)
+  const { ahead } = await searchBeyond(on, run, {
+    workers: options.workers,
+    signal,
+    isThorough: true,
+    onProbe,
+  })
+  const { broken, repeat, corners } = ahead
   if (broken !== null) return departed(broken, ` with ${repeat}`)
   return `in ${corners.length} corners, ${corners.filter(({ complete }) => complete).length} of them explored completely`
 }

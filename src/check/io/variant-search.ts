@@ -2,19 +2,14 @@
  * Searches larger bounds for a violation after a variant (a user's change of the spec) has passed `zoospec check` at its own.
  * The "next bounds" are slightly larger. A "corner" is large in one dimension and tiny in the others. A probe is one short run.
  *
- * | pass | where | how |
- * | --- | --- | --- |
- * | `glance` | the next bounds | a few random walks, which show where the variant differs |
- * | `survey` | every corner | as in `glance` |
- * | `again` | corners where the variant differs from the spec | more walks |
- * | `focus` | around a feature that the change needs, such as observers | walks and states, with one more bound raised and in corners |
- * | `near` | where the variant differs | many walks, and their states |
- * | `wide` | everywhere | short guided walks, and random ones |
- * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
- * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near`; the first states of every shallow corner |
- * | `small` | the small corners | all states, whatever the walks saw |
+ * | stage | what it does |
+ * | --- | --- |
+ * | `sample` | takes a few random walks at the next bounds and in every corner, which show where the variant differs from the spec |
+ * | `follow` | explores around each lead: a feature that the change needs, a departure from the proof, or its first difference |
+ * | `widen` | takes many walks and explores the first states, first where the variant differs and then everywhere |
+ * | `exhaust` | explores all states of the small corners, whatever the walks saw |
  *
- * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
+ * A departure that is known from the start is followed before anything else. The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
 import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
@@ -34,9 +29,10 @@ import {
   keyOfBounds,
   raiseToDefaults,
 } from '../larger-bounds/raise-bounds.js'
+import { adoptBounds, continueFrom, followsLeads, leadStates, listFailovers } from '../larger-bounds/leads.js'
 import type { LargerBoundsResult, Difference } from '../larger-bounds/reached-bounds.js'
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
-import { combinationsAround, findLargest } from '../larger-bounds/small-corners.js'
+import { combinationsAround, findLargest, smallStates } from '../larger-bounds/small-corners.js'
 import type { Engine } from './engine.js'
 import {
   fewWalks,
@@ -52,8 +48,8 @@ import {
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
-export const passes = ['glance', 'survey', 'again', 'focus', 'near', 'wide', 'deep', 'rest', 'small'] as const
-type Pass = (typeof passes)[number]
+export const stages = ['sample', 'follow', 'widen', 'exhaust'] as const
+export type Stage = (typeof stages)[number]
 
 export interface SearchOptions {
   /** With more than one, two probes run at once; the result is the same. */
@@ -65,7 +61,7 @@ export interface SearchOptions {
   readonly isThorough?: boolean
   /** What the other models' runs have exercised. */
   readonly elsewhere?: readonly CoverageSummary[]
-  /** Called with what is searched now, and the share of the pass that is done. */
+  /** Called with what is searched now, and the share of the stage that is done. */
   readonly onProbe?: (doing: string, share?: number) => void
 }
 
@@ -77,22 +73,28 @@ interface Task {
   run(stop: AbortSignal): Promise<readonly Probe[]>
 }
 
-/** The number of random walks at each set of bounds, by pass. */
-const randomWalks = { glance: fewWalks, wide: firstWalks, near: 600 }
-/** The lengths of guided walks. In corners with two servers, steps are so cheap that `wide` takes `twoServers` of them. */
-const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised: 200_000 }
+/** Plans probes from the results of the earlier ones. */
+type Batch = () => readonly Task[] | Promise<readonly Task[]>
+
+/** The number of random walks where the variant differs from the spec. */
+const manyWalks = 600
+/** The lengths of guided walks. In corners with two servers, steps are so cheap that a short walk has more of them. */
+const guidedSteps = { short: 4000, twoServers: 20_000, deep: 40_000, unexercised: 200_000 }
 
 /** Several features often exercise the same transition. */
 const maxFeatures = 2
 
-/** All passes of one search. */
+/** All stages of one search. Its `onProbe` gets the share of the entire search. */
 export async function searchBeyond(
   engine: Engine,
   run: CompleteRun,
   options: SearchOptions,
 ): ReturnType<VariantSearch['finish']> {
-  const search = new VariantSearch(engine, run, options)
-  for (const pass of passes) await search.take(pass)
+  let finished = 0
+  const onProbe = (doing: string, share?: number) =>
+    options.onProbe?.(doing, share === undefined ? undefined : (finished + share) / stages.length)
+  const search = new VariantSearch(engine, run, { ...options, onProbe })
+  for (; finished < stages.length; finished++) await search.take(stages[finished]!)
   return search.finish()
 }
 
@@ -105,6 +107,10 @@ export class VariantSearch {
   private readonly next: readonly Bounds[]
   /** The bounds with one more feature, if a part of the change is not exercised. */
   private readonly features: readonly Bounds[]
+  /** The smallest bounds that exercise a variant whose own bounds don't. */
+  private nearest: Probe | undefined
+  /** Bounds at which the variant leaves the proof. The next stage begins there. */
+  departure: Bounds | undefined
 
   constructor(
     private readonly engine: Engine,
@@ -121,14 +127,65 @@ export class VariantSearch {
     this.prober = new Prober(engine, request, model, options.signal, this.budget)
   }
 
+  /** The transitions that all probes together have taken. */
+  get covered(): CoverageSummary {
+    return coveredByAll(this.probes.map(({ covered }) => covered))
+  }
+
   get hasViolation(): boolean {
     return this.probes.some(isBroken)
   }
 
-  /** Takes the probes of a pass in their order, up to the first violation. */
-  async take(pass: Pass): Promise<void> {
-    const { workers, signal, onProbe } = this.options
-    const planned = this.options.isBrief ? this.brief(pass) : this[pass]()
+  /** Takes the probes of a stage in their order, up to the first violation. */
+  async take(stage: Stage): Promise<void> {
+    const { signal, onProbe } = this.options
+    const batches = this.options.isBrief ? this.briefBatches(stage) : this.batches(stage)
+    for (const [at, plan] of batches.entries()) {
+      if (this.hasViolation || signal.aborted) return
+      await this.runAll(await plan(), (doing, share) => onProbe?.(doing, (at + share) / batches.length))
+    }
+  }
+
+  private batches(stage: Stage): readonly Batch[] {
+    return {
+      sample: [
+        () => this.nearDeparture(),
+        () => this.firstLook(),
+        () => this.walk(this.differingCorners(), firstWalks),
+      ],
+      follow: [
+        () => this.nearDeparture(),
+        () => this.withEachFeature(),
+        () => this.aroundFeatures(),
+        () => this.featuresInFailover(),
+        () => this.nearDifference(),
+        () => this.likeKnownBugs(),
+      ],
+      widen: [
+        () => this.whereItDiffers(),
+        () => this.shortWalks(),
+        () => this.deepWalks(),
+        () => this.rest(),
+      ],
+      exhaust: [() => this.smallCorners()],
+    }[stage]
+  }
+
+  private briefBatches(stage: Stage): readonly Batch[] {
+    const corners = this.corners.map(({ bounds }) => bounds)
+    return {
+      sample: [() => this.walk([...this.features, ...corners], fewWalks)],
+      follow: [() => this.aroundFeatures()],
+      widen: [() => this.walk(corners, firstWalks)],
+      exhaust: [() => this.smallCorners()],
+    }[stage]
+  }
+
+  private async runAll(
+    planned: readonly Task[],
+    onProbe: (doing: string, share: number) => void,
+  ): Promise<void> {
+    const { workers, signal } = this.options
     const distinct = new Map(planned.map((task) => [keyOf(task), task])).values()
     const tasks = [...distinct].filter((task) => !this.taken.has(keyOf(task)) && this.hasBudgetFor(task))
     for (const task of tasks) this.taken.add(keyOf(task))
@@ -144,12 +201,12 @@ export class VariantSearch {
         () => {},
       )
     }
-    if (this.hasViolation || signal.aborted) return
+    if (this.hasViolation) return
     startNext()
     if (workers > 1) startNext()
     try {
       for (let at = 0; at < started.length && !this.hasViolation; at++) {
-        onProbe?.(`at ${tasks[at]!.place}`, at / tasks.length)
+        onProbe(`at ${tasks[at]!.place}`, at / tasks.length)
         this.probes.push(...(await started[at]!))
       }
     } finally {
@@ -169,7 +226,7 @@ export class VariantSearch {
       this.options.onProbe?.(`${found.broken!.violation.rule} is violated; looking for smaller bounds`)
     const smallest = found && (await prober.fewestFlags(found))
     const searched = probes.filter((each) => each.walks === 0 && this.isNext(each) && !isBroken(each))
-    const { waived } = coveredByAll(probes.map(({ covered }) => covered))
+    const { waived } = this.covered
     const isFinished = found === undefined && !this.options.signal.aborted
     const ahead: LargerBoundsResult = {
       tried:
@@ -195,16 +252,30 @@ export class VariantSearch {
         exercise: { bounds: smallest.bounds, breaks: smallest.broken.violation.rule },
         tried: [],
       }
-    const differing = probes.filter(({ covered }) => covered.exercised && isExercised(covered))
-    const nearest = differing.find((each) => this.isNext(each)) ?? differing[0]
+    const nearest = this.findDifference()
     if (this.budget.walkSteps === 0)
       return { ahead, ...(nearest && { exercise: { bounds: nearest.bounds }, tried: [] }) }
     if (nearest === undefined)
       return { ahead, exercise: null, tried: ahead.tried.filter((each) => !this.isCorner(each)) }
-    const difference = await prober.nearestDifference(nearest)
+    const difference = this.nearest ?? (await prober.nearestDifference(nearest))
     if (!isBroken(difference)) return { ahead, exercise: { bounds: difference.bounds }, tried: [] }
     const late = await prober.fewestFlags(difference)
     return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
+  }
+
+  /** The probe that is closest to the variant's own bounds, among those that exercise it. */
+  private findDifference(): Probe | undefined {
+    const differing = this.probes.filter(isDifferent)
+    return differing.find((each) => this.isNext(each) && each.states <= smallStates) ?? differing[0]
+  }
+
+  /** A variant's own goal has no corners, and gets no other large runs either. */
+  private get isUnexercised(): boolean {
+    return this.run.result.verdict === 'not exercised' && this.corners.length > 0
+  }
+
+  private differingCorners(): readonly Bounds[] {
+    return this.rankCorners().flatMap(({ bounds }) => (this.differs(bounds) ? [bounds] : []))
   }
 
   private hasBudgetFor({ method }: Task): boolean {
@@ -216,22 +287,12 @@ export class VariantSearch {
     return { states: open, walks: open.filter((bounds) => this.probesAt(bounds).some(({ isCut }) => isCut)) }
   }
 
-  private glance(): readonly Task[] {
+  private firstLook(): readonly Task[] {
     const next = this.next.filter((bounds) => differsByOneFlag(bounds, this.run.request.bounds))
-    return next.map((bounds) => this.randomWalks(bounds, randomWalks.glance))
+    return this.walk([...next, ...this.corners.map(({ bounds }) => bounds)], fewWalks)
   }
 
-  private survey(): readonly Task[] {
-    return this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.glance))
-  }
-
-  private again(): readonly Task[] {
-    return this.rankCorners()
-      .filter(({ bounds }) => this.differs(bounds))
-      .map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide))
-  }
-
-  private focus(): readonly Task[] {
+  private aroundFeatures(): readonly Task[] {
     const { model, result } = this.run
     const known = [result.covered, ...this.reliedOn]
     const isNeeded = ({ covered }: Probe) =>
@@ -243,15 +304,71 @@ export class VariantSearch {
       )
       const corners = cornersAround(feature, model).filter(({ bounds }) => serversIn(bounds) < maxServers)
       return [
-        ...[feature, ...next].map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
+        ...this.walk([feature, ...next], firstWalks),
         // Only an exploration checks the goals, and lets either of two equal votes win.
         ...[feature, raiseToDefaults(feature, model)].map((bounds) => this.states(bounds)),
-        ...corners.map(({ bounds }) => this.guidedWalk(bounds, guidedSteps.wide)),
+        ...corners.map(({ bounds }) => this.guidedWalk(bounds, guidedSteps.short)),
       ]
     })
   }
 
-  private near(): readonly Task[] {
+  /** Several features may exercise a change, such as partitions and disk errors, while only one of them makes it fail. */
+  private withEachFeature(): readonly Task[] {
+    const { model } = this.run
+    if (!this.isUnexercised || !followsLeads(model)) return []
+    return this.features
+      .filter((bounds) => this.probesAt(bounds).some(isDifferent))
+      .map((feature) => continueFrom(feature, model)[0]!)
+      .filter((bounds) => serversIn(bounds) < maxServers)
+      .map((bounds) => this.states(bounds, leadStates.withFeature))
+  }
+
+  /** Some changes differ from the spec only if a feature and a failover come together. */
+  private featuresInFailover(): readonly Task[] {
+    const { request, model } = this.run
+    const failover = listFailovers(request.bounds, model).at(-1)
+    if (!this.isUnexercised || failover === undefined || this.probes.some(isDifferent)) return []
+    return this.walk(featuresToAdd(continueFrom(failover, model)[0]!, model), firstWalks)
+  }
+
+  private nearDeparture(): readonly Task[] {
+    const { departure, run } = this
+    return departure
+      ? this.longRuns(continueFrom(departure, run.model), leadStates.near, 'its departure')
+      : []
+  }
+
+  /** Moves a variant that its own bounds don't exercise to the smallest bounds that do, and continues from there. */
+  private async nearDifference(): Promise<readonly Task[]> {
+    const { model } = this.run
+    const found = this.isUnexercised && followsLeads(model) && !this.departure && this.findDifference()
+    if (!found) return []
+    this.nearest = await this.prober.nearestDifference(found)
+    if (isBroken(this.nearest)) this.probes.push(this.nearest)
+    return this.longRuns(continueFrom(this.nearest.bounds, model), leadStates.near, 'its first difference')
+  }
+
+  private async likeKnownBugs(): Promise<readonly Task[]> {
+    const { request, model, result } = this.run
+    if (model.name !== 'ensemble' || !(this.departure || this.isUnexercised)) return []
+    // Loaded on demand, because it imports every known bug.
+    const { findBoundsOfRelatedBugs } = await import('../variants/related-bugs.js')
+    const lead = this.departure ?? this.nearest?.bounds ?? request.bounds
+    const all = adoptBounds(findBoundsOfRelatedBugs(result.covered), lead, model)
+    return this.longRuns(all, leadStates.ofBug, 'related bugs')
+  }
+
+  /** Long runs take turns, because two of them might not fit into memory. */
+  private longRuns(all: readonly Bounds[], states: number, lead: string): readonly Task[] {
+    const feasible = all.filter((bounds) => serversIn(bounds) < maxServers)
+    const onBegin = (bounds: Bounds) =>
+      this.options.onProbe?.(`following ${lead}, at ${this.placeOf(bounds)}`)
+    const run = (stop: AbortSignal) =>
+      this.prober.exploreInTurn(feasible, this.probes, { states, stop, onBegin })
+    return [{ place: `the bounds of ${lead}`, method: 'states', run }]
+  }
+
+  private whereItDiffers(): readonly Task[] {
     const differsNext =
       this.run.result.verdict === 'holds' ||
       this.next.some((bounds) => this.probesAt(bounds).length > 0 && this.differs(bounds))
@@ -261,7 +378,7 @@ export class VariantSearch {
     )
   }
 
-  private wide(): readonly Task[] {
+  private shortWalks(): readonly Task[] {
     const all = this.everywhere.toSorted((a, b) => serversIn(a) - serversIn(b))
     const unfinished = all.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
     const unwalked = unfinished.filter((bounds) =>
@@ -273,14 +390,14 @@ export class VariantSearch {
       (bounds) => serversIn(bounds) <= maxServers && (searchesEverywhere || this.isCorner(bounds)),
     )
     const stepsAt = (bounds: Bounds) =>
-      serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide
+      serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.short
     return [
       ...guided.map((bounds) => this.guidedWalk(bounds, stepsAt(bounds))),
-      ...unwalked.map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
+      ...this.walk(unwalked, firstWalks),
     ]
   }
 
-  private deep(): readonly Task[] {
+  private deepWalks(): readonly Task[] {
     const searchesEverywhere = this.hasUnexercisedPart()
     return this.rankCorners()
       .filter(({ bounds, isDeep }) => isDeep && (searchesEverywhere || this.differs(bounds)))
@@ -302,7 +419,7 @@ export class VariantSearch {
     ]
   }
 
-  private small(): readonly Task[] {
+  private smallCorners(): readonly Task[] {
     const { request, model } = this.run
     const all = combinationsAround(request.bounds, model)
     return [...new Set(all.map(serversIn))].map((servers) => ({
@@ -311,31 +428,30 @@ export class VariantSearch {
       run: (stop) =>
         this.prober.exploreSmall(
           all.filter((bounds) => serversIn(bounds) === servers),
+          this.probes.filter(({ states }) => states <= smallStates),
           stop,
         ),
     }))
-  }
-
-  private brief(pass: Pass): readonly Task[] {
-    if (pass === 'glance') return this.features.map((bounds) => this.randomWalks(bounds, randomWalks.glance))
-    if (pass === 'focus') return this.focus()
-    if (pass === 'survey') return this.survey()
-    if (pass === 'small') return this.small()
-    return pass === 'wide' ? this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide)) : []
   }
 
   private thorough(withNext: boolean, corners: readonly Corner[]): readonly Task[] {
     const next: Task = { place: 'the next bounds', method: 'states', run: (stop) => this.exploreNext(stop) }
     return [
       ...(withNext ? [next] : []),
-      ...corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.near)),
+      ...this.walk(
+        corners.map(({ bounds }) => bounds),
+        manyWalks,
+      ),
       ...corners.filter(({ isShallow }) => isShallow).map(({ bounds }) => this.states(bounds)),
     ]
   }
 
-  private randomWalks(bounds: Bounds, walks: number): Task {
-    const run = (stop: AbortSignal) => this.prober.walk([bounds], walks, { stop })
-    return { place: this.placeOf(bounds), method: `${walks} walks`, run }
+  private walk(places: readonly Bounds[], walks: number): readonly Task[] {
+    return places.map((bounds) => ({
+      place: this.placeOf(bounds),
+      method: `${walks} walks`,
+      run: (stop) => this.prober.walk([bounds], walks, { stop }),
+    }))
   }
 
   private guidedWalk(bounds: Bounds, steps: number): Task {
@@ -343,8 +459,10 @@ export class VariantSearch {
     return { place: this.placeOf(bounds), method: `${steps} guided steps`, run }
   }
 
-  private states(bounds: Bounds): Task {
-    const run = async (stop: AbortSignal) => [await this.prober.explore(bounds, { stop })]
+  private states(bounds: Bounds, states?: number): Task {
+    const run = async (stop: AbortSignal) => [
+      await this.prober.explore(bounds, { stop, ...(states && { states }) }),
+    ]
     return { place: this.placeOf(bounds), method: 'states', run }
   }
 
@@ -423,6 +541,8 @@ export class VariantSearch {
     return `${this.isCorner(bounds) ? 'the corner ' : ''}${flagsBeyond(bounds, this.run.request.bounds)}`
   }
 }
+
+const isDifferent = ({ covered }: Probe): boolean => covered.exercised === true && isExercised(covered)
 
 const keyOf = ({ place, method }: Task): string => `${method} at ${place}`
 

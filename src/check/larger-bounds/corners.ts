@@ -1,6 +1,6 @@
 /** Corner cases of the model checker's bounds: large in one dimension and tiny in the others, so `variant-search.ts` can afford them. */
 import type { ModelOption } from '../model/model-options.js'
-import { type Bounds, isIncluded, keyOfBounds } from './raise-bounds.js'
+import { type Bounds, clampBounds, isIncluded, keyOfBounds } from './raise-bounds.js'
 
 export interface Corner {
   /** Limits of the model, such as the number of crashes. Omitted ones keep the values of the main check. */
@@ -83,12 +83,8 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
 
 /** Completes a model's corners from `own`, the main check's bounds, and clamps them. Drops duplicates, and those within `own`. */
 export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bounds'>): readonly Corner[] {
-  const limited = ([name, value]: [string, Bounds[string]]) => {
-    const { min = 0, max = Infinity } = model.bounds[name]!
-    return [name, typeof value === 'number' ? Math.max(min, Math.min(max, value)) : value] as const
-  }
   const filled = (corners[model.name] ?? []).map((corner) => {
-    const bounds = { ...own, ...Object.fromEntries(Object.entries(corner.bounds).map(limited)) }
+    const bounds = { ...own, ...clampBounds(corner.bounds, model) }
     return {
       ...corner,
       bounds,

@@ -43,6 +43,15 @@ export function raiseToDefaults(bounds: Bounds, { bounds: options }: Pick<ModelO
   return { ...bounds, ...Object.fromEntries(raised) }
 }
 
+/** Moves each number into the range that its model allows. */
+export function clampBounds(bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): Bounds {
+  const clamped = Object.entries(bounds).map(([name, value]) => {
+    const { min = 0, max = Infinity } = options[name]!
+    return [name, typeof value === 'number' ? Math.max(min, Math.min(max, value)) : value] as const
+  })
+  return Object.fromEntries(clamped)
+}
+
 /** The bounds that are 0 or off. */
 export function leftOut(bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): readonly string[] {
   return Object.entries(options).flatMap(([name, { reduces, zeroIsAny, demands }]) =>

@@ -3,15 +3,15 @@ import { refinementRule } from '../proof/within-proof.js'
 import { formatPart } from '../model/changes.js'
 import type { Counterexample, ModelRequest, Opening, PathStep, Violation } from '../model/counterexample.js'
 import { type ToldMessage, isComparison } from '../model/model.js'
-import type { ShownChange, ShownState } from '../model/shown.js'
+import { isValue, type ShownChange, type ShownPart, type ShownState } from '../model/shown.js'
 import { byPart, sentBy } from '../model/step-lines.js'
-import { changeWords } from '../../base/text/changed-part.js'
+import { changeWords, formatValue, nothing } from '../../base/text/changed-part.js'
 import { colored, type ColoredWord, wrapPhrases, type Look } from '../../base/text/colors.js'
 import { padTo, widthOf, wrapWords } from '../../base/text/wrap-lines.js'
 
 /** The whole counterexample. */
 export function formatCounterexample(counterexample: Counterexample, look: Look): string {
-  const { request, steps, start, end, opening, violation } = counterexample
+  const { request, start, end, opening } = counterexample
   const { paint } = look
   const lines = [
     `${paint.strong(formatHead(counterexample))}  ${paint.faint(formatRequest(request))}`,
@@ -22,12 +22,16 @@ export function formatCounterexample(counterexample: Counterexample, look: Look)
     ...formatSteps(counterexample, opening, look),
     '',
     ...(end === undefined ? [] : [paint.strong('end'), ...formatState(end, look), '']),
-    ...(isDifference(counterexample)
-      ? formatDifference(counterexample, look)
-      : formatViolation(violation, steps.length, look)),
+    ...formatConclusion(counterexample, look),
   ]
   return `${lines.join('\n')}\n`
 }
+
+/** What is wrong after the last step. */
+export const formatConclusion = (counterexample: Counterexample, look: Look): string[] =>
+  isDifference(counterexample)
+    ? formatDifference(counterexample, look)
+    : formatViolation(counterexample.violation, counterexample.steps.length, look)
 
 /** Whether a variant's machine only does something else than the spec's model. */
 const isDifference = ({ request, violation }: Counterexample): boolean =>
@@ -100,7 +104,7 @@ export function formatStep(
   return [...lines, ...formatChanges(step.changes, step.messages, processes, { width, paint })]
 }
 
-/** The changes, one line for each part: `server 1  log nothing -> 0x100000001=1`; then the messages. */
+/** The changes, one line for each part: `server 1  log none -> 0x100000001=1`; then the messages. */
 function formatChanges(
   changes: readonly ShownChange[],
   messages: readonly ToldMessage[],
@@ -121,7 +125,7 @@ function formatChanges(
   ]
 }
 
-/** `log nothing -> 0x100000001=1`; a `;` parts it from the next one. */
+/** `log none -> 0x100000001=1`; a `;` parts it from the next one. */
 function wordsOf(
   change: ShownChange,
   at: number,
@@ -130,9 +134,9 @@ function wordsOf(
   const { was, by, is } = changeWords(change)
   const words = [
     ...colored(change.field ?? '', null),
-    ...colored(was, 'old'),
+    ...colored(was === nothing ? 'none' : was, 'old'),
     ...colored(by, null),
-    ...colored(is, 'good'),
+    ...colored(is === nothing ? 'none' : is, 'good'),
   ]
   const [last, dye] = words.at(-1)!
   return at === length - 1 ? words : words.with(-1, [`${last};`, dye])
@@ -174,13 +178,21 @@ export const formatBounds = (bounds: ModelRequest['bounds']): readonly string[] 
     bound === true ? name : bound === false ? `no ${name}` : `${name} ${bound}`,
   )
 
-/** A state, a part a line, as wide as there is room. */
+/** A state, a part a line, as wide as there is room. Empty parts and fields are left out. */
 export function formatState(state: ShownState, { width, paint }: Look): string[] {
-  const column = columnOf(Object.keys(state))
-  return Object.entries(state).flatMap(([name, part]) => {
-    const phrases = separated(formatPart(part).split('; '), ';')
+  const parts = Object.entries(state)
+    .map(([name, part]) => [name, formatPart(withoutEmptyFields(part))] as const)
+    .filter(([, text]) => text !== nothing && text !== '')
+  const column = columnOf(parts.map(([name]) => name))
+  return parts.flatMap(([name, text]) => {
+    const phrases = separated(text.split('; '), ';')
     return wrapPhrases(phrases, Math.max(8, width - column - 4), paint).map(
       (line, at) => `  ${padTo(at === 0 ? name : '', column)}  ${line}`,
     )
   })
 }
+
+const withoutEmptyFields = (part: ShownPart): ShownPart =>
+  isValue(part)
+    ? part
+    : Object.fromEntries(Object.entries(part).filter(([, value]) => formatValue(value) !== nothing))

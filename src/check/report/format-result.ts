@@ -4,6 +4,7 @@ import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import { type ExcusedDifference, formatDecisions } from '../coverage/excused.js'
 import { explainUnexercised, findUntested } from '../coverage/untested-parts.js'
+import { joinWords } from './bounds-in-words.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
@@ -57,13 +58,14 @@ export type SummaryRow = readonly [name: string, value: string]
 export const paintVerdict = (verdict: Verdict, paint: Look['paint']): ((text: string) => string) =>
   verdict === 'holds' ? paint.good : verdict === 'violated' || verdict === 'failed' ? paint.bad : paint.old
 
-/** The summary, without the counterexamples. */
+/** The summary of `--verbose`, without the counterexamples. */
 export function formatResult(
   request: ModelRequest,
   result: CheckResult,
-  { width, paint }: Look,
+  look: Look,
   additions: ResultAdditions = {},
 ): string {
+  const { paint } = look
   const dye = paintVerdict(result.verdict, paint)
   const repeat = additions.ahead?.repeat
   const isOutside = additions.proof?.verdict === 'leaves' && result.violations.length === 0
@@ -72,14 +74,17 @@ export function formatResult(
   const lines = [
     // Programs match the beginning of this line, so the proof comes last.
     `${dye(`${result.verdict}:`)} ${paint.strong(head)}${isOutside ? paint.old('; it leaves the proof') : ''}`,
-    ...rows.flatMap(([name, value]) =>
-      (name === 'corners' ? value.split('\n') : wrapWords(value, width - 15)).map(
-        (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
-      ),
-    ),
+    ...formatRows(rows, look),
   ]
   return `${lines.join('\n')}\n`
 }
+
+export const formatRows = (rows: readonly SummaryRow[], { width, paint }: Look): readonly string[] =>
+  rows.flatMap(([name, value]) =>
+    (name === 'corners' ? value.split('\n') : wrapWords(value, width - 15)).map(
+      (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
+    ),
+  )
 
 /** One line instead of the summary, for a model that has not exercised the variant. */
 export function formatUnexercised(
@@ -233,9 +238,7 @@ function formatExercised({ covered, exhausted }: CheckResult): string {
 
 /** Warns that a variant changes the quorums of only some decisions, so the verdict is about a mixture. */
 function formatHalfQuorums({ own, usual }: NonNullable<ResultAdditions['halfQuorums']>): string {
-  const list = (parts: readonly string[]): string =>
-    [parts.slice(0, -1).join(', '), ...parts.slice(-1)].filter(Boolean).join(' and ')
-  return `partly changed: the variant has its own quorums for ${list(own)}; majorities still decide ${list(usual)}. The field quorums changes all of them`
+  return `partly changed: the variant has its own quorums for ${joinWords(own)}; majorities still decide ${joinWords(usual)}. The field quorums changes all of them`
 }
 
 const formatNotRun = (models: readonly string[], runnable: string | undefined): string =>
@@ -271,5 +274,6 @@ export function summaryJson(
   result: CheckResult,
   additions: ResultAdditions = {},
 ): string {
-  return JSON.stringify({ format: 'zoospec-check/1', request, ...result, ...additions })
+  const upgrade = additions.upgrade && { verdict: additions.upgrade.verdict, says: additions.upgrade.says }
+  return JSON.stringify({ format: 'zoospec-check/1', request, ...result, ...additions, upgrade })
 }

@@ -21,6 +21,8 @@ export interface UpgradeAdvice {
     | 'holds'
     | 'violated'
   readonly says: string
+  /** The advice for release notes. It begins with the verdict, which scripts may look for. */
+  readonly sentence?: string
 }
 
 export interface MixedRun {
@@ -80,7 +82,11 @@ export async function adviseOn(
   const trials = distinctTrials([broken.trial, ...all])
   const forward = await find(trials, 'forward')
   if (forward === undefined)
-    return { verdict: 'no rollback', says: `upgrade in any order, but after a rollback, ${harm}` }
+    return {
+      verdict: 'no rollback',
+      says: `upgrade in any order, but after a rollback, ${harm}`,
+      sentence: 'no rollback is possible, but you can upgrade the servers one at a time, in any order.',
+    }
   if (isOpen(forward))
     return {
       verdict: 'not known',
@@ -100,14 +106,16 @@ async function adviseOnClients(
 ): Promise<UpgradeAdvice | undefined> {
   const added = findOwnRequests(variant, variant.from)
   if (added.length === 0 || !isOfReplicas(broken)) return undefined
-  const waiting = (rollback: string): UpgradeAdvice => ({
+  const waiting = (rollback: string, advice: string): UpgradeAdvice => ({
     verdict: 'clients last',
+    sentence: `clients last: upgrade all servers, in any order, before clients use ${added.join(' or ')}, and ${advice}.`,
     says: `any order, if clients use ${added.join(' and ')} only after the last upgrade; ${rollback}; before that upgrade, ${formatHarm(broken)}`,
   })
   const gated = await find(trials, 'gated')
-  if (gated === undefined) return waiting('they must stop before a rollback')
+  if (gated === undefined)
+    return waiting('they must stop before a rollback', 'stop that use before a rollback')
   const forward = isOpen(gated) ? gated : await find(trials, 'gated-forward')
-  if (forward === undefined) return waiting('no rollback from then on')
+  if (forward === undefined) return waiting('no rollback from then on', "don't roll back afterwards")
   return isOpen(forward)
     ? {
         verdict: 'not known',
@@ -126,6 +134,7 @@ async function adviseOnOrder(
   const { servers, observers } = broken.request.bounds
   const only = (order: Order, limit = ''): UpgradeAdvice => ({
     verdict: 'one order',
+    sentence: `one order is safe${limit && ' if no server fails meanwhile'}: upgrade ${formatOrder(order)}, and don't roll back.`,
     says: `upgrade ${formatOrder(order)}, and don't roll back, or else ${harm}${limit}`,
   })
   const sids =
@@ -151,7 +160,13 @@ async function adviseOnOrder(
   const mixed = order
     ? `upgrading ${formatOrder(order)} holds without faults, but a failover ${failover}, and then ${harm}`
     : `in some mix, ${harm}`
-  if (offline === undefined) return { verdict: 'stop all servers', says: mixed }
+  if (offline === undefined)
+    return {
+      verdict: 'stop all servers',
+      says: mixed,
+      sentence:
+        'stop all servers, then start them with the new version, because a rolling upgrade is unsafe.',
+    }
   const alone = await find([offline.trial], 'new')
   if (alone !== undefined)
     return { verdict: 'not known', says: `${mixed}, and with new servers alone ${formatHarm(alone)}` }
@@ -162,6 +177,8 @@ async function adviseOnOrder(
   if (purged === undefined)
     return {
       verdict: 'stop all servers',
+      sentence:
+        'stop all servers, then start each with the new version from a snapshot of the final tree, without its old log.',
       says: `${mixed}; start each from a snapshot of the final tree, without its old log`,
     }
   return isOpen(purged)

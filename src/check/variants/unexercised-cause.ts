@@ -16,6 +16,9 @@ export function findCause(
   if (findUntested(covered).length > 0) return explainUnexercised(covered)
   const differing = covered.transitions.filter(({ differs }) => differs).map(({ machine }) => machine)
   const changed = covered.transitions.filter(({ change, machine }) => change && !differing.includes(machine))
+  // Another model, or a run at larger bounds, has shown a difference.
+  if (changed.length === 0 && differing.length > 0)
+    return 'the variant differs from the spec only in other runs'
   if (changed.length === 0)
     return variant.quorums
       ? `with --servers ${bounds['servers']}, the variant's quorums are majorities`

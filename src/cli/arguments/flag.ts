@@ -20,6 +20,8 @@ export interface Flag<Value = unknown> {
   readonly isInput?: true
   /** Whether the help's table leaves it to the verb's `moreHelp`. */
   readonly isUnlisted?: true
+  /** The title of the group of flags that begins with this one in the help. */
+  readonly heading?: string
   /** A deprecated name that is still accepted. */
   readonly alias?: string
 }
@@ -38,6 +40,8 @@ export const outputFolder = (about: string) => custom('DIR', about, checkWritabl
 export function required<Value>(flag: Flag<Value | undefined>, missing: string): Flag<Value> {
   return { ...(flag as Flag<Value>), missing }
 }
+
+export const under = <Value>(heading: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, heading })
 
 export const formerly = <Value>(alias: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, alias })
 

@@ -77,14 +77,20 @@ export function parseArguments<Table extends FlagTable, Min extends 0 | 1 | 2>(
 export const allFlags = ({ flags }: Syntax): FlagTable => ({ ...flags, help: toggle('show this help') })
 
 export function formatHelp(syntax: Syntax, args: readonly string[] = []): string {
-  const rows = Object.entries(allFlags(syntax)).flatMap(([name, { label, about, alias, isUnlisted }]) => {
+  const rows = Object.entries(allFlags(syntax)).flatMap(([name, flag]) => {
+    const { label, about, alias, isUnlisted, heading } = flag
     if (isUnlisted) return []
     const value = label === undefined ? '' : ` ${label}`
-    const row = [`  --${name}${value}`, about]
-    return alias === undefined ? [row] : [row, [`  --${alias}${value}`, `deprecated name of --${name}`]]
+    const row = { cells: [`  --${name}${value}`, about], heading }
+    if (alias === undefined) return [row]
+    return [row, { cells: [`  --${alias}${value}`, `deprecated name of --${name}`], heading: undefined }]
+  })
+  const lines = alignColumns(rows.map(({ cells }) => cells)).map((line, at) => {
+    const { heading } = rows[at]!
+    return heading === undefined ? line : `${at === 0 ? '' : '\n'}${heading}:\n${line}`
   })
   const more = syntax.moreHelp ? `\n${syntax.moreHelp(args)}\n` : ''
-  return `usage: zoospec ${syntax.usage}\n\n${syntax.about}\n\n${alignColumns(rows).join('\n')}\n${more}`
+  return `usage: zoospec ${syntax.usage}\n\n${syntax.about}\n\n${lines.join('\n')}\n${more}`
 }
 
 /** Separates `--flag value` and `--flag=value` from plain arguments. */

@@ -6,6 +6,7 @@
  * `explored`, and a violation (`broken`) with the flags that `repeat` it. A variant is "exercised" where it behaves differently
  * from the spec.
  */
+import type { CoverageSummary } from '../../check/coverage/coverage.js'
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
@@ -18,7 +19,7 @@ import type {
 } from '../../check/larger-bounds/reached-bounds.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from '../../check/io/search-larger-bounds.js'
 import type { Engine } from '../../check/io/engine.js'
-import { passes, VariantSearch } from '../../check/io/variant-search.js'
+import { stages, VariantSearch } from '../../check/io/variant-search.js'
 import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
 import { unflaggedBounds } from './model-requests.js'
 import type { CheckPlan } from './check-plan.js'
@@ -48,19 +49,32 @@ export const isFurtherModel = (
   remaining.some((each) => each.model === request.model) ||
   (variant !== undefined && model?.small !== undefined && requests[0]!.model !== request.model)
 
-/** Searches beyond a variant's bounds. All models get their cheap passes before any gets an expensive one, and a violation ends the search. */
+export interface SearchResult extends LargerBounds {
+  /** The coverage of all runs at larger bounds. */
+  readonly covered: CoverageSummary
+}
+
+interface SearchContext {
+  readonly plan: CheckPlan
+  readonly signal: AbortSignal
+  readonly say: (model: string, doing: string) => void
+  /** Compares a run with the proof, unless it is known to leave it. */
+  readonly compare: (run: CompleteRun) => Promise<void>
+  /** The bounds at which a run is known to leave the proof. */
+  readonly departureOf: (run: CompleteRun) => Bounds | undefined
+}
+
+/** Searches beyond a variant's bounds. All models finish a stage before the next one begins, and a violation ends the search. */
 export async function searchModels(
   on: Engine,
   runs: readonly CompleteRun[],
-  plan: CheckPlan,
-  signal: AbortSignal,
-  say: (model: string, doing: string) => void,
-): Promise<ReadonlyMap<ModelRequest, LargerBounds>> {
+  { plan, signal, say, compare, departureOf }: SearchContext,
+): Promise<ReadonlyMap<ModelRequest, SearchResult>> {
   const coveredBy = (some: readonly CompleteRun[]) => some.map(({ result }) => result.covered)
   const main = runs.filter((run) => !isFurtherModel(run, plan))
-  let finishedPasses = 0
+  let finishedStages = 0
   const percent = (share: number) =>
-    Math.floor((100 * (finishedPasses + share)) / (passes.length * runs.length))
+    Math.floor((100 * (finishedStages + share)) / (stages.length * runs.length))
   const searches = runs.map((complete) => {
     const { request, model, result } = complete
     const isMain = main.includes(complete)
@@ -84,19 +98,22 @@ export async function searchModels(
     return { run, search, isOneSize, rank: isBrief ? 2 : Number(result.verdict !== 'holds'), seconds: 0 }
   })
   const violated = () => searches.filter(({ search }) => search.hasViolation)
-  for (const pass of passes)
+  for (const stage of stages)
     for (const each of searches.toSorted((a, b) => a.rank - b.rank)) {
       const began = performance.now()
-      if (violated().length === 0) await each.search.take(pass)
-      finishedPasses++
+      if (violated().length === 0 && stage === 'follow') await compare(each.run)
+      each.search.departure = departureOf(each.run)
+      if (violated().length === 0) await each.search.take(stage)
+      finishedStages++
       each.seconds += (performance.now() - began) / 1000
     }
-  const found = new Map<ModelRequest, LargerBounds>()
+  const found = new Map<ModelRequest, SearchResult>()
   for (const { run, search, isOneSize, seconds } of violated().length > 0 ? violated() : searches) {
     const began = performance.now()
     const { ahead, ...difference } = await search.finish()
     const fixed = `${run.request.bounds['servers']} servers, since the variant's quorums are for one size; --servers checks another`
     found.set(run.request, {
+      covered: search.covered,
       beyond: beyondOf(run, plan, { ahead, ...difference }),
       ahead: withModelNamed(ahead, run, plan),
       ...difference,

@@ -33,6 +33,8 @@ export interface CheckPlan {
   readonly options: CheckOptions
   readonly out: string | undefined
   readonly json: boolean
+  /** Whether every model prints its entire summary, and a counterexample every value. */
+  readonly verbose: boolean
   /** The time limit of `--raise-bounds`; absent without it. */
   readonly minutes?: number
   /** Whether a variant is also tried at larger bounds. */
@@ -100,6 +102,7 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
     },
     out: flags.out,
     json: flags.json,
+    verbose: flags.verbose,
     ...(flags['raise-bounds'] || flags.rungs ? { minutes: flags.minutes } : {}),
     beyond: !flags['no-beyond'] && !isUpgrade,
     ...(isUpgrade && {

@@ -9,35 +9,55 @@ import { partFlags } from '../part/part-flags.js'
 import { adviseFlag, boundFlags, formatModelHelp } from './model-flags.js'
 
 const own = {
+  variant: flag.under(
+    'Common flags',
+    flag.checkedFile(
+      'FILE',
+      'check a protocol change, or each in a directory, at its bounds and at larger ones',
+    ),
+  ),
   model: flag.inputFile('NAME', 'one model, a file with your own, or a procedure, FILE.txt (default: all)'),
-  variant: flag.checkedFile('FILE', 'check a protocol change, or each in a folder, at its bounds and beyond'),
+  upgrade: flag.toggle('mix old and new servers, and exit with 1 unless any order of upgrades is safe'),
+  out: flag.outputFolder('write report.md, a page for a pull request, and each counterexample to DIR'),
+  verbose: flag.toggle('also print statistics, the larger bounds, and what each step has changed'),
+
+  'no-beyond': flag.under('Search less or more', flag.toggle('check a variant only within its own bounds')),
+  proof: flag.toggle('exit with 3 unless the machines stay within the proof, also at larger bounds'),
+  'raise-bounds': flag.toggle('continue with growing bounds until a violation is found'),
+  rungs: flag.toggle('alias of --raise-bounds'),
+  minutes: flag.whole('N', 'time limit of --raise-bounds for each model', { default: 5 }),
   bounds: flag.adding(flag.text('LIST', 'bounds for a model of your own: name=value,name=value')),
-  walk: flag.toggle('take random walks instead: may find a violation, proves nothing'),
+  depth: flag.whole('N', 'stop at paths of N steps (default: no limit)'),
+  states: flag.whole('N', 'stop after N distinct states, or N steps of walks (default: no limit)'),
+  'max-violations': flag.whole('N', 'stop after N different violations', { default: 1 }),
+
+  walk: flag.under(
+    'Sample a model that is too large',
+    flag.toggle('take random walks instead: may find a violation, proves nothing'),
+  ),
   guided: flag.toggle('with --walk: continue from the rarest state so far, to reach deep histories'),
   seed: flag.whole('N', 'seed of --walk (default {default}, or the next one with --after)', {
     min: 0,
     default: 1,
   }),
-  workers: flag.whole('N', 'worker threads (default: one for each processor)'),
-  depth: flag.whole('N', 'stop at paths of N steps (default: no limit)'),
-  states: flag.whole('N', 'stop after N distinct states, or N steps of walks (default: no limit)'),
-  'no-beyond': flag.toggle('check a variant only within its bounds: no corners, nor other larger bounds'),
-  proof: flag.toggle('exit with 3 unless the machines stay within the proof, corners included'),
-  upgrade: flag.toggle('mix old and new servers, and exit with 1 unless any order of upgrades is safe'),
-  'raise-bounds': flag.toggle('continue with growing bounds until a violation is found'),
-  rungs: flag.toggle('alias of --raise-bounds'),
-  minutes: flag.whole('N', 'time limit of --raise-bounds for each model', { default: 5 }),
-  'max-violations': flag.whole('N', 'stop after N different violations', { default: 1 }),
-  checkpoint: flag.outputFolder('save checkpoints in DIR'),
-  resume: flag.toggle('continue from the checkpoint in --checkpoint DIR'),
-  out: flag.outputFolder('write report.md, a page for a pull request, and each counterexample to DIR'),
-  ...partFlags,
   after: flag.text('FILE', 'with --walk: continue from a merged report, and prefer its rare steps'),
-  cluster: flag.text('URL', 'with --shard: N processes explore one model, through this Redis server'),
+
+  workers: flag.under(
+    'Run for long, or on several machines',
+    flag.whole('N', 'worker threads (default: one for each processor)'),
+  ),
   'max-memory': flag.whole('MB', 'stop when this process needs more memory (default: 85 % of the machine)', {
     min: 100,
   }),
-  all: flag.toggle('show every step, also those before the first request or fault'),
+  checkpoint: flag.outputFolder('save checkpoints in DIR'),
+  resume: flag.toggle('continue from the checkpoint in --checkpoint DIR'),
+  ...partFlags,
+  cluster: flag.text('URL', 'with --shard: N processes explore one model, through this Redis server'),
+
+  all: flag.under(
+    'Other output',
+    flag.toggle('show every step, also those before the first request or fault'),
+  ),
   json: flag.toggle('print JSON, one line for each model'),
 }
 

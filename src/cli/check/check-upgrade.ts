@@ -15,6 +15,7 @@ import {
 } from '../../check/larger-bounds/small-corners.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { changedMachines, ownChecks } from '../../check/model/model-options.js'
+import { describeRequest } from '../../check/report/bounds-in-words.js'
 import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
@@ -98,11 +99,15 @@ function describeSample(small: ModelRequest, result: CheckResult): UpgradeAdvice
     return {
       verdict: result.verdict === 'failed' ? 'not known' : 'violated',
       says: `with ${where}, ${formatHarm({ request: small, result })}; --upgrade shows the steps`,
+      ...(result.verdict === 'violated' && {
+        sentence: `old and new servers together violate ${result.violations[0]!.violation.rule}; --upgrade shows the steps`,
+      }),
     }
   const seen = `no ${result.verdict === 'not exercised' ? 'difference' : 'violation'} in ${result.exhausted ? 'all' : 'the first'} ${amount(result.distinct)} states`
   return {
     verdict: result.verdict === 'holds' ? 'holds' : 'not known',
     says: `${seen} of ${where}; --upgrade explores more`,
+    ...(result.verdict === 'holds' && { sentence: `no violation with ${where}; --upgrade explores more` }),
   }
 }
 
@@ -111,7 +116,7 @@ export interface CheckedUpgrade {
   readonly advice: UpgradeAdvice
 }
 
-/** Explores every mix, and prints a line for each run. The run that decides gets the summary and the counterexample. */
+/** Explores every mix, and with `--verbose` prints a line for each run. The run that decides gets the summary and the counterexample. */
 export async function checkUpgrade(
   on: Engine,
   plan: CheckPlan,
@@ -158,9 +163,11 @@ export async function checkUpgrade(
     if (decisive === repaired) {
       const [missing, alone] = [findUnmixed(), `with old servers alone, ${formatHarm(repaired)}`]
       const says = `upgrade in any order, but compare the trees afterwards: ${alone}`
+      const sentence =
+        'old servers fail to replay some snapshots, so upgrade in any order, and compare the trees afterwards.'
       return missing
         ? open(`${missing}, and ${alone}`, 'violated')
-        : { verdict: 'violated', advice: { verdict: 'old servers fail', says } }
+        : { verdict: 'violated', advice: { verdict: 'old servers fail', says, sentence } }
     }
     if (result.verdict === 'violated') {
       const withdraw = (part: string) => open(`${part}, and in some mix, ${formatHarm(decisive)}`, 'violated')
@@ -179,7 +186,8 @@ export async function checkUpgrade(
     const restarts = requests.length === 0 || trials.some(({ request }) => request.bounds['crashes'])
     const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}${formatRefused(variant)}`
     const missing = findUnmixed()
-    return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says } }
+    const sentence = `any order is safe: upgrade the servers one at a time${restarts ? ', and roll them back if you need to' : ''}${formatRefused(variant)}.`
+    return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says, sentence } }
   }
 
   const checked = await decide()
@@ -202,7 +210,7 @@ export async function checkUpgrade(
       ...(replicas.length > 0 ? [replicasOption.assumes] : []),
       ...(requests.length > 0 ? [aboutPackets] : []),
     ].join('; ') + ". Bytes and file formats aren't modelled"
-  if (!plan.json) output.write('\n')
+  if (plan.verbose && !plan.json) output.write('\n')
   await shown.show(decisive.request, decisive.result, { upgrade: checked.advice, assumes, notJudged })
   return checked
 }
@@ -230,12 +238,13 @@ function formatRefused(variant: Variant): string {
 /** @param done collects the runs */
 function objectionFinder(
   on: Engine,
-  { options, json }: CheckPlan,
+  { options, json, verbose }: CheckPlan,
   output: Output,
   signal: AbortSignal,
   done: MixedRun[],
 ): FindObjection {
   const line = progressLine(output.aside, () => performance.now())
+  const listsRuns = verbose && !json
   return async (trials, rollout) => {
     const name = rollout === true ? 'every mix' : rollout
     const small = new Map<string, SmallRun[]>(trials.map(({ request }) => [request.model, []]))
@@ -243,6 +252,7 @@ function objectionFinder(
       const smallRuns = small.get(trial.request.model)!
       if (trial.isSmall && isDecided(trial.request.bounds, smallRuns)) continue
       const request = withRollout(trial.request, rollout)
+      line.say(name, describeRequest(trial.request))
       const ran = await on.runCheck(
         request,
         trial.isWalk ? walks : trial.isCorner ? corner : options,
@@ -268,11 +278,11 @@ function objectionFinder(
       const effort = trial.isWalk
         ? 'random walks'
         : `${isAtLimit ? 'the first ' : ''}${amount(result.distinct)} states`
-      if (!json)
+      if (listsRuns)
         output.write(`${name}: ${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${effort}\n`)
       if (!passes(result)) return done.at(-1)
     }
-    for (const [model, runs] of json ? [] : small)
+    for (const [model, runs] of listsRuns ? small : [])
       for (const [, explored] of formatSmallCorners({ small: findLargest(runs) }, model))
         output.write(`${name}: no violation in ${model}, in ${explored}\n`)
     return undefined

@@ -107,14 +107,16 @@ async function checkPlan(
   const isRefuted = results.some(({ violations }) => violations.length > 0)
   const planned = [...plan.requests, ...(plan.remaining ?? [])]
   const requests = isRefuted ? planned.slice(0, Math.max(plan.requests.length, results.length)) : planned
-  if (!plan.json) showTotal({ ...plan, requests }, results, (performance.now() - began) / 1000, output)
   const missing = requests.slice(results.length).map(({ model }) => model)
   const verdicts = [...jointVerdicts(results), ...missing.map((): Verdict => 'unfinished')]
   const code = exitCodeOf(verdicts, changedBy(plan, on.models))
   const verdict = verdicts.find((each) => exitCodeOf([each]) === code)!
+  shown.flush(verdict)
+  if (!plan.json) showTotal({ ...plan, requests }, results, (performance.now() - began) / 1000, output)
   // A change that only serves old servers shows no difference without them.
   if (plan.upgrade && (code === 0 || verdict === 'not exercised')) {
     const mixed = await checkUpgrade(on, plan, shown, output, signal)
+    shown.flush(mixed.verdict)
     return { checked, missing, ...mixed, code: exitCodeOf([mixed.verdict]) }
   }
   if (plan.upgrade)

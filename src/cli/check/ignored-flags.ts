@@ -33,6 +33,7 @@ export async function findIgnoredFlags(
       !walk && flags.variant === undefined && !flags.proof,
       'without --variant or --proof, because only those try larger bounds',
     ],
+    [['verbose'], flags.json, 'with --json, which always contains the details'],
     [['all'], flags.json && flags.out === undefined, 'with --json, which always contains every step'],
     [
       ['raise-bounds', 'rungs', 'minutes'],

@@ -11,7 +11,7 @@ import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
 import { isComparison } from '../../check/model/model.js'
 import { paintVerdict } from '../../check/report/format-result.js'
 import { hintedRule } from '../../check/systems/replaced-rules.js'
-import { formatAdvice } from '../../check/upgrade/upgrade-advice.js'
+import { formatAdvice, type UpgradeAdvice } from '../../check/upgrade/upgrade-advice.js'
 import { findCause } from '../../check/variants/unexercised-cause.js'
 import type { Output } from '../terminal/output.js'
 import type { CheckedModel, CheckedPlan } from './check-part.js'
@@ -20,14 +20,14 @@ import { unflaggedBounds } from './model-requests.js'
 
 /** Prints a summary of all models. */
 export function showTotal(
-  { requests, options }: CheckPlan,
+  { requests, options, variant, verbose }: CheckPlan,
   results: readonly CheckResult[],
   seconds: number,
   { write, look }: Output,
 ): void {
   const missing = requests.slice(results.length).map(({ model }) => model)
   if (missing.length > 0) write(`${look.paint.old('not checked:')} ${missing.join(', ')}\n`)
-  if (requests.length < 2) return
+  if (requests.length < 2 || (variant && !verbose)) return
   const count = (verdict: Verdict) => results.filter((result) => result.verdict === verdict).length
   const counts = [
     options.walk ? `${count('found nothing')} found nothing` : `${count('holds')} hold`,
@@ -53,18 +53,9 @@ export function formatVerdict(
 ): string {
   const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
   const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
-  if (advice !== undefined) return `${head}\n  upgrade: ${formatAdvice(advice)}\n`
+  if (advice !== undefined) return `${head}\n${formatUpgrade(advice)}`
   if (verdict === 'not exercised') return `${formatReason(plan.variant!, checked, models)}\n${head}\n`
-  if (broken === undefined) {
-    // "Leaves": the variant takes a step that the proved abstract protocol lacks. `code` is the exit code.
-    const leaves = checked.some(({ proof }) => proof?.verdict === 'leaves')
-    const unproved = leaves
-      ? '; it leaves the proof'
-      : verdict === 'holds' && code !== 0
-        ? '; it is not proved'
-        : ''
-    return plan.variant === undefined ? '' : `${head}${unproved}\n`
-  }
+  if (broken === undefined) return plan.variant ? `${head}${qualify(verdict, checked, code)}\n` : ''
   const { violation } = broken.result.violations[0]!
   const changed = isComparison(violation) ? hintedRule(violation.found) : undefined
   const cause = changed
@@ -73,6 +64,20 @@ export function formatVerdict(
   const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
   return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
 }
+
+/** A pass must not suggest more than was shown. @param code the exit code, which `--proof` may have raised */
+function qualify(verdict: Verdict, checked: readonly CheckedModel[], code: number): string {
+  const leaves = checked.some(({ proof }) => proof?.verdict === 'leaves')
+  if (verdict !== 'holds') return leaves ? '; it leaves the proof, so it may be unsafe' : ''
+  if (leaves) return ' only within the explored bounds, and may be unsafe: it leaves the proof'
+  return ` within the explored bounds${code === 0 ? '' : '; it is not proved'}`
+}
+
+/** The sentence for the release notes, and the reason for it. Without a safe way to recommend, there is only the reason. */
+const formatUpgrade = (advice: UpgradeAdvice): string =>
+  advice.sentence === undefined
+    ? `  upgrade: ${formatAdvice(advice)}\n`
+    : `  upgrade: ${advice.sentence}\n  details: ${advice.says}\n`
 
 function formatReason(
   variant: Variant,

@@ -8,12 +8,13 @@
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { amount } from '../../base/text/format-numbers.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import { verdictOf } from '../../check/engine/verdict.js'
 import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Engine } from '../../check/io/engine.js'
 import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
+import type { Bounds } from '../../check/larger-bounds/raise-bounds.js'
 import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { isFinalPass } from '../../check/model/final-pass.js'
@@ -29,12 +30,18 @@ import { type ProgressLine, progressLine } from '../../check/report/progress-lin
 import { neverTests } from '../../check/variants/changed-events.js'
 import { halfQuorums } from '../../check/variants/half-quorums.js'
 import { findCause } from '../../check/variants/unexercised-cause.js'
-import { refinements } from '../../check/proof/within-proof.js'
+import type { ProofComparison } from '../../check/proof/within-proof.js'
 import type { Output } from '../terminal/output.js'
-import { beyondOf, checkLargerBounds, isFurtherModel, searchModels } from './check-larger-bounds.js'
+import {
+  beyondOf,
+  checkLargerBounds,
+  isFurtherModel,
+  searchModels,
+  type SearchResult,
+} from './check-larger-bounds.js'
 import type { CheckedModel } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
-import { proofOf } from './check-proof.js'
+import { compareEarly, proofOf } from './check-proof.js'
 import { sampleUpgrade } from './check-upgrade.js'
 import { unflaggedBounds } from './model-requests.js'
 import type { ShownRuns } from './shown-runs.js'
@@ -56,6 +63,8 @@ export class ModelChecks {
   private readonly checked: CheckedModel[] = []
   /** Larger bounds can't change the verdict of a variant that is violated. */
   private isViolated = false
+  /** The comparisons with the proof that were made before or during the search. */
+  private readonly compared = new Map<ModelRequest, ProofComparison>()
   private readonly line: ProgressLine
   /** Repeats the line of a long activity. */
   private ticker: NodeJS.Timeout | undefined
@@ -82,10 +91,12 @@ export class ModelChecks {
         const run = await this.explore(request)
         waiting.push(run)
         this.isViolated ||= run.result.verdict === 'violated'
-        if (searches && !this.isViolated && waiting.some(isComplete)) this.showProvisional(run)
+        if (searches && !this.isViolated && waiting.some(isComplete)) await this.beginSearch(run)
         else for (const each of waiting.splice(0)) await this.conclude(each)
       }
-      const searched = await searchModels(this.on, waiting.filter(isComplete), plan, signal, this.say)
+      const compare = (run: CompleteRun) => this.compare(run, 'corners')
+      const context = { plan, signal, say: this.say, compare, departureOf: this.departureOf }
+      const searched = await searchModels(this.on, waiting.filter(isComplete), context)
       this.isViolated ||= [...searched.values()].some(({ ahead }) => ahead?.broken)
       for (const run of waiting) await this.conclude(run, searched.get(run.request))
       for (const request of plan.remaining ?? []) {
@@ -127,15 +138,47 @@ export class ModelChecks {
       : { request, model, result: await run(request), before }
   }
 
-  private showProvisional({ request, result }: OwnRun): void {
+  /** Says that the verdict is still open, and asks the proof, which often shows a bug long before the search does. */
+  private async beginSearch(run: OwnRun): Promise<void> {
+    if (!isComplete(run) || isFurtherModel(run, this.plan)) return
+    this.remark(`provisional: no violation within the bounds of ${run.request.model}; larger bounds follow`)
+    await this.compare(run, 'failover')
+  }
+
+  /** Compares a run with the proof, and warns at once if it leaves it. */
+  private async compare(run: CompleteRun, scope: 'failover' | 'corners'): Promise<void> {
+    const { request } = run
+    if (this.compared.has(request) || isFurtherModel(run, this.plan) || this.signal.aborted) return
+    const found = await compareEarly(run, scope, this.comparing(request, this.plan))
+    if (found) this.compared.set(request, found)
+    if (found?.verdict === 'leaves')
+      this.remark(
+        `warning: the change may be unsafe, because it leaves the proof ${found.says}. The search continues from there`,
+      )
+  }
+
+  private readonly departureOf = ({ request }: CompleteRun): Bounds | undefined => {
+    const bounds = this.compared.get(request)?.departure?.request.bounds
+    // Random walks turn symmetry off, but the explorations that follow need it.
+    return bounds && { ...bounds, symmetry: request.bounds['symmetry']! }
+  }
+
+  /** The plain engine compares with the proof, because a step outside it counts even if the unchanged spec takes it too. */
+  private comparing(request: ModelRequest, plan: CheckPlan) {
+    const { given, output, signal } = this
+    const onProbe = (doing: string) => this.say(request.model, `comparing with the proof, ${doing}`)
+    return { on: given, plan, output, signal, onProbe, onProgress: this.progressOf(request) }
+  }
+
+  private remark(text: string): void {
     this.clearLine()
-    this.output.aside.write(
-      `provisional: ${result.verdict} within the bounds of ${request.model}, ${amount(result.distinct)} states; larger bounds follow\n`,
-    )
+    this.output.aside.write(`${wrapWords(text, this.output.look.width - 2).join('\n  ')}\n`)
   }
 
   /** Compares a run with the proof, prints it, and raises its bounds if that is asked for. */
-  private async conclude(run: OwnRun, searched?: LargerBounds): Promise<void> {
+  private async conclude(run: OwnRun, search?: SearchResult): Promise<void> {
+    const { covered, ...found } = search ?? {}
+    const searched: LargerBounds | undefined = search && found
     const { request, model } = run
     const { output, signal, shown } = this
     const plan = { ...this.plan, beyond: this.plan.beyond && !this.isViolated }
@@ -143,20 +186,23 @@ export class ModelChecks {
     const main = isComplete(run) && !isFurtherModel(run, plan) ? run : undefined
     const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
     const isCompared = !isFurtherModel(run, plan)
-    if (isCompared && refinements.has(request.model)) this.say(request.model, 'comparing with the proof')
-    // Use the plain engine: a step outside the proof counts even if the unchanged spec takes it too.
-    const comparing = { on: this.given, plan, output, signal, onProgress }
+    const comparing = { ...this.comparing(request, plan), known: this.compared.get(request) }
     const proof = model && isCompared ? await proofOf({ request, model, result }, comparing) : undefined
     const upgrade = result.verdict === 'holds' && (await sampleUpgrade(this.on, plan, request, signal))
     this.clearLine()
     const larger = searched ?? (main && { beyond: beyondOf(main, plan) })
     const kept = [
-      ...(await shown.show(request, result, {
-        ...larger,
-        ...this.limitsOf(run),
-        ...(proof && { proof }),
-        ...(upgrade && { upgrade }),
-      })),
+      ...(await shown.show(
+        request,
+        result,
+        {
+          ...larger,
+          ...this.limitsOf(run),
+          ...(proof && { proof }),
+          ...(upgrade && { upgrade }),
+        },
+        covered,
+      )),
     ]
     const { broken, repeat } = searched?.ahead ?? {}
     const checked = {
@@ -168,6 +214,7 @@ export class ModelChecks {
       differsAt: searched?.exercise?.bounds,
     }
     if (main === undefined || plan.minutes === undefined) return void this.checked.push(checked)
+    shown.flush(result.verdict)
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       this.clearLine()
       kept.push(...(await shown.show(above, result, {})))
@@ -216,7 +263,10 @@ export class ModelChecks {
   }
 
   private progressOf({ model }: ModelRequest): (progress: Progress) => void {
-    return (progress) => this.line.show(model, progress)
+    return (progress) => {
+      clearInterval(this.ticker)
+      this.line.show(model, progress)
+    }
   }
 
   private readonly say = (model: string, doing: string): void => {

@@ -1,6 +1,8 @@
 /** Prints each model's result for `zoospec check`, saves its counterexamples, and collects both for `report.md`. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import type { CoverageSummary } from '../../check/coverage/coverage.js'
+import type { Verdict } from '../../check/engine/verdict.js'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
 import { counterexampleFiles, counterexampleName } from '../../check/io/counterexample-files.js'
 import type { Engine } from '../../check/io/engine.js'
@@ -9,6 +11,7 @@ import { cornerTable } from '../../check/larger-bounds/format-larger-bounds.js'
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
 import { keyOf } from '../../check/model/findings.js'
 import { withEveryStep } from '../../check/replay/opening.js'
+import { fitsDiagram } from '../../check/report/format-brief.js'
 import { formatCounterexample, formatHead } from '../../check/report/format-counterexample.js'
 import {
   type ResultAdditions,
@@ -21,10 +24,12 @@ import type { ReportedRun, ReportedViolation } from '../../check/report/report-p
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import type { Output } from '../terminal/output.js'
+import { BriefOutput, formatSaved } from './brief-output.js'
 import type { CheckPlan } from './check-plan.js'
 
 export class ShownRuns {
   readonly runs: ReportedRun[] = []
+  private readonly brief: BriefOutput
 
   /** @param written the counterexamples' files that the command has written so far: a later variant must not overwrite them */
   constructor(
@@ -32,44 +37,56 @@ export class ShownRuns {
     private readonly plan: CheckPlan,
     private readonly written: Set<string>,
     private readonly output: Output,
-  ) {}
+  ) {
+    this.brief = new BriefOutput(plan, output)
+  }
 
   /**
    * Prints the result of a run with its counterexamples, and writes their files.
    * @param additions further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
+   * @param searched the coverage at larger bounds
    * @returns the paths of the scenario files
    */
   async show(
     request: ModelRequest,
     result: CheckResult,
     additions: ResultAdditions,
+    searched?: CoverageSummary,
   ): Promise<readonly string[]> {
     const { output } = this
     const departure = additions.proof?.departure
     const counterexamples = [...violationsIn(result), ...(departure ? [departure] : [])]
     const saved = await saveViolations(this.on, counterexamples, this.plan, this.written)
-    if (this.plan.json) {
-      // Programs expect one line for each of the variant's own models, so another model gets one only if it objects.
-      const isRemaining = this.plan.remaining?.some(({ model }) => model === request.model)
-      const passes = result.verdict === 'holds' || result.verdict === 'not exercised'
-      if (!isRemaining || !passes) output.write(`${summaryJson(request, result, additions)}\n`)
-    } else if (counterexamples.length === 0 && this.isBrief(result)) {
-      output.write(`${formatUnexercised(request, output.look, additions)}\n`)
-    } else {
-      output.write(`${formatResult(request, result, output.look, additions)}\n`)
-      printViolations(saved, this.violations, output)
-    }
     // The violations of the unchanged spec come after the variant's, and a departure from the proof comes last.
     const violations = saved.violations.map((each, at) => ({
       ...each,
       isInSpec: at >= result.violations.length && at < violationsIn(result).length,
     }))
+    if (this.plan.json) {
+      // Programs expect one line for each of the variant's own models, so another model gets one only if it objects.
+      const isRemaining = this.plan.remaining?.some(({ model }) => model === request.model)
+      const passes = result.verdict === 'holds' || result.verdict === 'not exercised'
+      if (!isRemaining || !passes) output.write(`${summaryJson(request, result, additions)}\n`)
+    } else if (!this.plan.verbose) {
+      this.brief.add({ request, result, additions, violations, kept: saved.kept, searched })
+    } else if (counterexamples.length === 0 && this.needsOneLine(result)) {
+      output.write(`${formatUnexercised(request, output.look, additions)}\n`)
+    } else {
+      output.write(`${formatResult(request, result, output.look, additions)}\n`)
+      printViolations(saved, this.violations, output)
+    }
+    if (saved.lost !== undefined) output.aside.write(`${saved.lost}\n`)
     this.add(request, result, additions, violations)
     return saved.kept
   }
 
+  /** Prints the results that wait for the verdict of all models. */
+  flush(verdict: Verdict): void {
+    this.brief.flush(verdict)
+  }
+
   /** A model that has tested nothing must not bury the others. Excused differences and a demanded proof are results. */
-  private isBrief({ verdict, covered }: CheckResult): boolean {
+  private needsOneLine({ verdict, covered }: CheckResult): boolean {
     const { requests, remaining = [], proof } = this.plan
     return verdict === 'not exercised' && requests.length + remaining.length > 1 && !covered.excused && !proof
   }
@@ -105,9 +122,6 @@ interface SavedViolations {
   readonly lost?: string
 }
 
-/** More lifelines than this are illegible. */
-const maxLifelines = 9
-
 /** Replays and saves counterexamples, before anything is printed, since the terminal may be gone. */
 async function saveViolations(
   on: Engine,
@@ -131,7 +145,7 @@ async function saveViolations(
 
 /** @param earlier violations that were printed for other models or bounds; they get one line */
 function printViolations(
-  { violations, kept, lost }: SavedViolations,
+  { violations, kept }: SavedViolations,
   earlier: readonly ReportedViolation[],
   output: Output,
 ): void {
@@ -143,15 +157,12 @@ function printViolations(
         `${formatHead(counterexample)}, as above${kept.length === 0 ? '; --out saves these steps' : ''}\n\n`,
       )
   }
-  for (const scenario of kept)
-    output.write(`saved: npx zoospec replay ${scenario}\n       npx zoospec explore ${scenario}\n`)
-  if (lost !== undefined) output.aside.write(`${lost}\n`)
+  for (const scenario of kept) output.write(formatSaved(scenario))
 }
 
 function write(counterexample: Counterexample, output: Output): void {
   output.write(`${formatCounterexample(counterexample, output.look)}\n`)
-  const { processes } = counterexample
-  if (processes.length === 0 || processes.length > maxLifelines) return
+  if (!fitsDiagram(counterexample)) return
   output.write(`${formatSequence(sequenceOf(counterexample), output.look)}\n`)
 }
 

@@ -43,7 +43,7 @@ for (const isBrief of [false, true])
         /RECONFIG.* is taken, but always with the spec's result/,
       )
       const search = new VariantSearch(engine, run, { workers: 1, signal, isBrief })
-      for (const pass of ['glance', 'focus'] as const) await search.take(pass)
+      for (const stage of ['sample', 'follow'] as const) await search.take(stage)
       t.true(search.hasViolation)
     },
   )
@@ -54,7 +54,7 @@ test.serial(
     const run = await explore('ensemble', { servers: 2, epochs: 1, crashes: 0 }, 'observers-accept')
     const other = await explore('ensemble', { ...run.request.bounds, observers: 1 }, 'observers-accept')
     const search = new VariantSearch(engine, run, { workers: 1, signal, elsewhere: [other.result.covered] })
-    for (const pass of ['glance', 'focus'] as const) await search.take(pass)
+    for (const stage of ['sample', 'follow'] as const) await search.take(stage)
     t.true(search.hasViolation)
   },
 )
@@ -62,7 +62,7 @@ test.serial(
 test.serial('ELECTION-87: walks in the corners find a restarted server that never joins', async (t) => {
   const run = await explore('election', { servers: 2 }, 'one-round-to-join')
   const search = new VariantSearch(engine, run, { workers: 1, signal })
-  for (const pass of ['survey', 'again'] as const) await search.take(pass)
+  await search.take('sample')
   t.true(search.hasViolation)
 })
 

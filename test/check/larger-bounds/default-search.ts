@@ -37,7 +37,7 @@ export async function runCheck(t: ExecutionContext, file: string, ...more: strin
   t.timeout(1_800_000)
   const output = kept()
   const before = process.cpuUsage()
-  const args = ['--variant', file, '--workers', '2', ...more]
+  const args = ['--variant', file, '--workers', '2', '--verbose', ...more]
   const code = await checkWith(engine, args, output, new AbortController().signal)
   const { user, system } = process.cpuUsage(before)
   t.log(`${output.text().split('\n')[0]}; ${Math.round((user + system) / 1e6)} s of processor time`)

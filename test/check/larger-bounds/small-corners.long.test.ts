@@ -3,7 +3,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
 import { oneThread } from '../../../src/check/io/prober.js'
-import { passes, searchBeyond, VariantSearch } from '../../../src/check/io/variant-search.js'
+import { type Stage, stages, searchBeyond, VariantSearch } from '../../../src/check/io/variant-search.js'
 import { formatSmallCorners } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { type Bounds, isIncluded } from '../../../src/check/larger-bounds/raise-bounds.js'
 import {
@@ -130,24 +130,24 @@ const mistakes = Object.entries(needed).flatMap(([machine, actions]) =>
 /** No search reaches a third synchronization that has committed writes to log. */
 const isWithinReach = ([, action, occurrence]: Mistake) => action !== 'logCommitted' || occurrence < 3
 
-async function isFound(t: ExecutionContext, mistake: Mistake, taken: readonly (typeof passes)[number][]) {
+async function isFound(t: ExecutionContext, mistake: Mistake, taken: readonly Stage[]) {
   t.timeout(900_000)
   const request = { model: 'ensemble', bounds: own, variant: fileOf(t, mistake) }
   const result = await engine.runCheck(request, oneThread, () => {}, signal)
   const beyond = new VariantSearch(engine, { request, model: ensemble, result }, { workers: 1, signal })
-  for (const pass of taken) await beyond.take(pass)
+  for (const stage of taken) await beyond.take(stage)
   return { within: result.violations.length > 0, beyond: beyond.hasViolation }
 }
 
 test.serial('the small corners alone find that the third truncation is skipped', async (t) => {
-  t.deepEqual(await isFound(t, ['follower', 'truncateLog', 3], ['small']), { within: false, beyond: true })
+  t.deepEqual(await isFound(t, ['follower', 'truncateLog', 3], ['exhaust']), { within: false, beyond: true })
 })
 
 for (const [declare, mistake] of rotate(test.serial, mistakes.filter(isWithinReach), 34))
   declare(
     `the default search finds a ${mistake[0]} that skips ${mistake[1]} at occurrence ${mistake[2]}`,
     async (t) => {
-      const { within, beyond } = await isFound(t, mistake, passes)
+      const { within, beyond } = await isFound(t, mistake, stages)
       t.true(within || beyond)
     },
   )

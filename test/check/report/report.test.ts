@@ -20,24 +20,23 @@ test('a counterexample: the start, numbered steps with their rules, what each ch
 start
   client 1  idle
   client 2  idle
-  lock      holder nothing; asks nothing; grants nothing
 
   1  client 1 asks for the lock  LEASE-1
        client 1          idle -> waits
-       lock              asks nothing -> client 1
+       lock              asks none -> client 1
        client 1 to lock  ask
   2  client 2 asks for the lock  LEASE-1
        client 2          idle -> waits
        lock              asks client 1 -> client 1, client 2
        client 2 to lock  ask
   3  the lock is given to client 1  LEASE-2
-       lock              holder nothing -> client 1; asks client 1, client 2 -> client 2;
-                         grants nothing -> client 1
+       lock              holder none -> client 1; asks client 1, client 2 -> client 2;
+                         grants none -> client 1
        lock to client 1  grant
   4  the lease ends  LEASE-3
-       lock  holder client 1 -> nothing
+       lock  holder client 1 -> none
   5  the lock is given to client 2  LEASE-2
-       lock              holder nothing -> client 2; asks client 2 -> nothing;
+       lock              holder none -> client 2; asks client 2 -> none;
                          grants client 1 -> client 1, client 2
        lock to client 2  grant
   6  client 1 works  LEASE-1
@@ -45,12 +44,12 @@ start
        lock      grants client 1, client 2 -> client 2
   7  client 2 works  LEASE-1
        client 2  waits -> works
-       lock      grants client 2 -> nothing
+       lock      grants client 2 -> none
 
 end
   client 1  works
   client 2  works
-  lock      holder client 2; asks nothing; grants nothing
+  lock      holder client 2
 
 violated after step 7: LEASE-9 at most one client works
   client 1 and client 2 both work
@@ -65,7 +64,7 @@ test('steps that only got the system going are one line, with what they came to'
     text.includes(`
 
 1-2  both ask (2 steps; --all shows them)
-       lock  asks nothing -> client 1, client 2
+       lock  asks none -> client 1, client 2
   3  the lock is given to client 1  LEASE-2
 `),
   )

@@ -60,7 +60,7 @@ test('a recipe has bounds for its verdict, as a procedure does in a file of any 
 
 test('the verdict on a recipe names its bounds, what they exclude, and the next ones', async (t) => {
   const output = kept()
-  const args = ['--model', 'docs/examples/own-lock.js', '--calls', '1']
+  const args = ['--model', 'docs/examples/own-lock.js', '--calls', '1', '--verbose']
   t.is(await checkWith(engine, args, output, new AbortController().signal), 0)
   t.regex(output.text(), /^holds: docs\/examples\/own-lock\.js, clients 2, lag 1, calls 1, /)
   t.regex(output.text(), /\n {2}excluded {5}abandoned\n {2}next {9}--clients 3: /)
@@ -69,7 +69,12 @@ test('the verdict on a recipe names its bounds, what they exclude, and the next 
 test('a recipe is explored without faults first, so that a plain mistake gets a plain counterexample', async (t) => {
   const check = async (...args: string[]) => {
     const output = kept()
-    const code = await checkWith(engine, ['--model', ...args], output, new AbortController().signal)
+    const code = await checkWith(
+      engine,
+      ['--verbose', '--model', ...args],
+      output,
+      new AbortController().signal,
+    )
     return [code, output.text()] as const
   }
   const [code, text] = await check('test/check/systems/careless-lock.ts')

@@ -23,7 +23,14 @@ async function run(file: string, ...flags: string[]) {
   const output = kept()
   const args = ['--variant', file, '--upgrade', '--workers', '1', ...flags]
   const code = await checkWith(engine, args, output, new AbortController().signal)
-  return { code, advice: output.text().trim().split('\n').at(-1)! }
+  return {
+    code,
+    advice: output
+      .text()
+      .split(/^verdict on .*/m)[1]!
+      .replaceAll(/\s+/g, ' ')
+      .trim(),
+  }
 }
 
 const advised = [
@@ -31,7 +38,7 @@ const advised = [
   ['refusedWrite', 0, /any order.*; old servers refuse clear$/],
   ['plainWrite', 1, /clients last.*they must stop before a rollback/],
   ['removedWrite', 1, /stop all servers.*without its old log$/],
-  ['quotasLackAcl', 1, /stop all servers: .* of \/zookeeper\/quota.*without its old log$/],
+  ['quotasLackAcl', 1, /stop all servers.* of \/zookeeper\/quota.*without its old log$/],
   ['misspeltType', 3, /not known: no run of this check has a transaction setData2/],
 ] as const
 
@@ -51,7 +58,7 @@ const examples = [...reference.matchAll(ofApache), ...reference.matchAll(ofTree)
 for (const [declare, [, name, advice]] of rotate(test.serial, examples, examples.length))
   declare(`${name}: ${advice}`, async (t) => {
     t.timeout(600_000)
-    t.regex((await run(exampleFile(name!))).advice, new RegExp(`upgrade: ${advice}: `))
+    t.regex((await run(exampleFile(name!))).advice, new RegExp(`^upgrade: ${advice}\\b`))
   })
 
 test.serial(
@@ -59,7 +66,15 @@ test.serial(
   async (t) => {
     t.timeout(600_000)
     const [out, output, stop] = [temporaryFolder(t), kept(), new AbortController()]
-    const args = ['--variant', exampleFile('listed-ephemerals-with-bug'), '--workers', '1', '--out', out]
+    const args = [
+      '--variant',
+      exampleFile('listed-ephemerals-with-bug'),
+      '--workers',
+      '1',
+      '--out',
+      out,
+      '--verbose',
+    ]
     // The search for an order would take much longer.
     const write = (text: string) => (text.includes('every mix: violated') && stop.abort(), output.write(text))
     await checkWith(engine, args, { ...output, write }, stop.signal)

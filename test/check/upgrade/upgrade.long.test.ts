@@ -36,31 +36,36 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
   [
     'hintInBroadcast',
     0,
-    /Bytes and file formats aren't modelled.*upgrade: any order: .*also after a rollback/,
+    /Bytes and file formats aren't modelled.*upgrade: any order.* details: .*also after a rollback/,
   ],
   ['secondRelease', 0, /upgrade: any order/],
   ['ownInvariant', 0, /not judged MARK-1 .*upgrade: any order/],
-  ['largerQuorums', 0, /upgrade: any order: .*no server restarts/, ...calm],
+  ['largerQuorums', 0, /upgrade: any order.* details: .*no server restarts/, ...calm],
   [
     'hintInHandshake',
     1,
-    /upgrade: stop all servers: upgrading the leader first holds without faults, but a failover can elect an old/,
+    /upgrade: stop all servers.* details: upgrading the leader first holds without faults, but a failover can elect an old/,
   ],
-  ['hintInHandshake', 1, /upgrade: one order: upgrade the leader first.*no failover/, ...calm],
+  ['hintInHandshake', 1, /upgrade: one order is safe[^:]*: upgrade the leader first.*no failover/, ...calm],
   [
     'hintBeforeSync',
     1,
-    /upgrade: stop all servers: upgrading the leader last .*doesn't know HINT from server 2, and exits/,
+    /upgrade: stop all servers.* details: upgrading the leader last .*doesn't know HINT from server 2, and exits/,
   ],
   [
     'writeIgnored',
     1,
-    /upgrade: one order: upgrade the leader first.*accepts write \d, which never completes/,
+    /upgrade: one order is safe[^:]*: upgrade the leader first.*accepts write \d, which never completes/,
     ...calm,
   ],
-  ['writeRefused', 1, /upgrade: one order: upgrade the leader first.*instead of proposing write/, ...calm],
+  [
+    'writeRefused',
+    1,
+    /upgrade: one order is safe[^:]*: upgrade the leader first.*instead of proposing write/,
+    ...calm,
+  ],
   ['writeKnown', 0, /upgrade: any order/, ...calm],
-  ['hintOfObservers', 1, /upgrade: one order: upgrade the observers last/],
+  ['hintOfObservers', 1, /upgrade: one order is safe[^:]*: upgrade the observers last/],
   ['oldCantStart', 1, /gets the old version.*upgrade: no rollback/],
   [
     'newCantStart',
@@ -70,7 +75,7 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
   [
     'markedInforms',
     1,
-    /upgrade: one order: upgrade the observers last.*ensemble with servers 1, observers 1/,
+    /upgrade: one order is safe[^:]*: upgrade the observers last.*ensemble with servers 1, observers 1/,
     ...calm,
   ],
   [
@@ -141,7 +146,7 @@ test.serial('a default check names a violation of mixed servers, and keeps its e
   const file = fileOf(t, 'hintBeforeSync')
   const { code, text } = await run(file, '--out', dirname(file))
   t.is(code, 0)
-  t.regex(text, / upgrade violated: with 2 servers/)
+  t.regex(text, / upgrade old and new servers together violate BROADCAST-\d+/)
   t.regex(readFileSync(join(dirname(file), 'report.md'), 'utf8'), /\*\*upgrade\*\*: violated/)
 })
 
@@ -149,7 +154,7 @@ test.serial('two orders of votes elect no leader, and neither is blamed for the 
   const { text } = await run(exampleFile('leader-priority'), '--upgrade', '--servers', '2')
   t.regex(
     text,
-    /not judged ELECTION-49, ELECTION-83 .*upgrade: stop all servers: [^;.]*\(ELECTION-87 in election with servers 2[^;.]*$/,
+    /not judged ELECTION-49, ELECTION-83 .*upgrade: stop all servers.* details: [^;.]*\(ELECTION-87 in election with servers 2[^;.]*$/,
   )
 })
 
@@ -194,7 +199,16 @@ test.serial('no order is named beside a part that was never mixed', async (t) =>
 
 test.serial('a mistake that needs four writes is found in a corner', async (t) => {
   const output = kept()
-  const args = ['--variant', fileOf(t, 'hintUnderLoad'), '--upgrade', '--workers', '1', '--servers', '2']
+  const args = [
+    '--variant',
+    fileOf(t, 'hintUnderLoad'),
+    '--upgrade',
+    '--workers',
+    '1',
+    '--servers',
+    '2',
+    '--verbose',
+  ]
   const stop = new AbortController()
   // The search for an order would repeat all corners.
   const write = (text: string) => (text.includes('every mix: violated') && stop.abort(), output.write(text))
@@ -206,7 +220,10 @@ test.serial('a safe order has been explored in the small corners', async (t) => 
   const output = kept()
   const fixed = ['--servers', '2', '--observers', '0', '--forwarded', '0', ...calm]
   const args = ['--variant', fileOf(t, 'hintInBroadcast'), '--upgrade', '--model', 'ensemble', ...fixed]
-  t.is(await checkWith(engine, [...args, '--workers', '1'], output, new AbortController().signal), 0)
+  t.is(
+    await checkWith(engine, [...args, '--workers', '1', '--verbose'], output, new AbortController().signal),
+    0,
+  )
   t.regex(output.text(), /^every mix: no violation in ensemble, in all states .* 2 servers 1\/[5-8]\/0$/m)
 })
 

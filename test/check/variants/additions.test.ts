@@ -50,10 +50,10 @@ test('an unknown packet, or one with an extra field, is shown with its type and 
 inGate(test)('a violation on a path with a new packet is shown, with the new variable', async (t) => {
   const folder = written(t, acks)
   const output = kept()
-  const args = ['--variant', join(folder, 'change.mjs'), '--workers', '1']
+  const args = ['--variant', join(folder, 'change.mjs'), '--workers', '1', '--verbose']
   t.is(await checkWith(engine, args, output, never), 1)
   t.regex(output.text(), /has no rule for ACKS zxids \[0x100000001\] from server/)
-  t.regex(output.text(), /told nothing -> 0x100000001;/)
+  t.regex(output.text(), /told none -> 0x100000001;/)
 })
 
 test('a variable that may name a server is not renamed into another server of the same kind', (t) => {
