@@ -68,7 +68,10 @@ export function ensembleNetwork(...args: Parameters<typeof ensemble.ensembleNetw
 
 export function composedNetwork(...args: Parameters<typeof composed.composedNetwork>) {
   const network = composed.composedNetwork(...args)
-  return { ...network, worldSteps: today.inParts(network.worldSteps) }
+  // Programs compare the excuse with `over`. The checker's models give a more precise reason.
+  const excuse = (...state: Parameters<typeof network.goal.excuse>): 'over' | null =>
+    network.goal.excuse(...state) === null ? null : 'over'
+  return { ...network, goal: { ...network.goal, excuse }, worldSteps: today.inParts(network.worldSteps) }
 }
 
 export function restoringNetwork(...args: Parameters<typeof restoring.restoringNetwork>) {

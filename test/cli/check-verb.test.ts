@@ -1,7 +1,7 @@
 /** `zoospec check`: requests to the engine, output and exit codes. */
 // runner: large
 import { atItsBounds } from '../support/at-its-bounds.js'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../src/check/io/engine.js'
@@ -266,6 +266,26 @@ export const variant = defineVariant({ id: 'change', title, forbidden: [], bound
     /kept.wire was written before a change to \S*beside\.ts: .*start over: without --resume/,
   )
   t.is(await run(), 0)
+})
+
+test('--resume refuses a checkpoint in which any file is cut short, changed or missing', async (t) => {
+  const saved = temporaryFolder(t)
+  const args = ['--model', 'wire', '--workers', '1', '--checkpoint', saved]
+  const run = (...more: string[]) => checkWith(engine, [...args, ...more], kept(), never)
+  t.is(await run('--depth', '3'), 3)
+  const files = readdirSync(join(saved, 'wire')).map((name) => join(saved, 'wire', name))
+  const filled = files.filter((file) => readFileSync(file).length > 0)
+  t.true(filled.some((file) => file.endsWith('-rows')))
+  for (const file of filled) {
+    const bytes = readFileSync(file)
+    for (const damaged of [Buffer.alloc(0), bytes.subarray(0, -4), bytes.with(0, bytes[0]! ^ 1), null]) {
+      if (damaged === null) rmSync(file)
+      else writeFileSync(file, damaged)
+      await t.throwsAsync(run('--resume'), { name: 'CheckpointError' }, file)
+    }
+    writeFileSync(file, bytes)
+  }
+  t.is(await run('--resume'), 0)
 })
 
 test('a broken variant is said in one message, with 2', (t) => {

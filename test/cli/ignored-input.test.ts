@@ -20,7 +20,8 @@ test('a variant that ends the process, or never loads, is an error', (t) => {
 })
 
 test('a model is refused for a misspelt field, an unread bound, or a recipe beside it', async (t) => {
-  const parts = 'name: 0, processes: 0, initial: 0, actions: 0, next: 0, invariants: 0, tell: 0, show: 0'
+  const parts =
+    'name: 0, processes: [], invariants: [], initial() {}, actions() {}, next() {}, tell() {}, show() {}'
   const load = async (source: string, bounds = {}) => {
     const request = { model: temporaryFile(t, 'own.mjs', `export const model = ${source}`), bounds }
     await loadModel(request)

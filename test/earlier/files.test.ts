@@ -1,9 +1,8 @@
 /** Files of earlier versions can be read. Each folder of `files/` has those of one commit. */
 // runner: alone, large
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { gunzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
@@ -12,7 +11,6 @@ import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { traceCheckWith } from '../../src/compare/traces/check-trace.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { engine } from '../../src/check/io/engine.js'
-import { digestsOf } from '../../src/check/io/source-digest.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { firstDifference, runScenario } from '../support/scenario/run-scenario.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
@@ -112,31 +110,12 @@ test('a counterexample of 8060f58 has today’s names: past is find', (t) => {
   }
 })
 
-test.serial('a run continues from a checkpoint of 985c210', async (t) => {
-  const folder = copied(t, '985c210')
-  const files = join(folder, 'checkpoint/lost-update.ts')
-  writeFileSync(join(files, 'table.1'), gunzipSync(readFileSync(join(files, 'table.1.gz'))))
-  process.chdir(folder)
-  t.teardown(() => process.chdir(checkout))
-  const goOn = async () => {
-    const output = kept()
-    const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume --verbose'.split(' ')
-    await checkWith(engine, args, output, never)
-    return output.text()
-  }
-  // States that another version of the spec has reached are not taken for this one's.
-  await t.throwsAsync(goOn, { message: /written by another version of zoospec.* start over/ })
-  const manifest = join(files, 'checkpoint.json')
-  const own = digestsOf({ model: './lost-update.ts', bounds: {} })['zoospec itself']
-  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/("zoospec itself":")\w+/, `$1${own}`))
-  t.regex(await goOn(), /^violated: .*\n.* 15 generated/)
-})
-
-test.serial('a checkpoint of 8060f58 is refused, with what to do', async (t) => {
-  process.chdir(copied(t, '8060f58'))
-  t.teardown(() => process.chdir(checkout))
-  const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume'.split(' ')
-  await t.throwsAsync(() => checkWith(engine, args, kept(), never), {
-    message: /another version of zoospec.*zoospec-checkpoint\/2.* start over/,
+for (const commit of ['8060f58', '985c210'])
+  test.serial(`a checkpoint of ${commit} is refused, with what to do`, async (t) => {
+    process.chdir(copied(t, commit))
+    t.teardown(() => process.chdir(checkout))
+    const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume'.split(' ')
+    await t.throwsAsync(() => checkWith(engine, args, kept(), never), {
+      message: /another version of zoospec.*zoospec-checkpoint\/\d.* start over/,
+    })
   })
-})

@@ -8,6 +8,7 @@ import { compilePure, firstContext, type PureState } from '../../core/machine/co
 import { type SteadyStep, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
 import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
+import { frozen } from '../values/frozen.js'
 import type { Coverage } from './coverage.js'
 import { refuseLostVariables } from './kept-variables.js'
 import {
@@ -181,13 +182,4 @@ function orNull<Result>(step: () => Result): Result | null {
   } catch {
     return null
   }
-}
-
-/** Deep-freezes plain data, so that no guard or action can change a shared state. Frozen objects aren't entered again. */
-function frozen<Value>(value: Value): Value {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value))
-    return value
-  Object.freeze(value)
-  for (const inner of Object.values(value)) frozen(inner)
-  return value
 }

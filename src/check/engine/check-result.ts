@@ -61,6 +61,8 @@ export interface Progress {
   readonly memoryBytes: number
   /** An estimate of the distinct states still to come; null while the levels grow. */
   readonly left: number | null
+  /** Reported once, if the run may never end. */
+  readonly warning?: string
   /** In a cluster: the fraction of time that the processes are idle, and the number of the busiest one. */
   readonly cluster?: { readonly waiting: number; readonly slowest: number }
 }
@@ -129,7 +131,7 @@ export function collisionProbability(distinct: number, generated: number, bits: 
  * levels before the peak that are smaller than the current one. After 1, 5, 20, 50, 10 it expects 5 + 1 more states.
  */
 export function statesLeft(levels: readonly number[]): number | null {
-  const largest = Math.max(...levels)
+  const largest = levels.reduce((max, size) => Math.max(max, size), 0)
   const now = levels.at(-1) ?? 0
   if (now >= largest) return null
   return levels

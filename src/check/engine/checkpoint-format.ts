@@ -61,6 +61,8 @@ export interface Manifest {
   readonly generation: number
   readonly identity: Identity
   readonly standing: RunTotals
+  /** The CRC-32 of each other file, by its name. */
+  readonly checksums: Readonly<Record<string, number>>
   readonly tableBytes: number
   readonly waiting: number
   readonly found: number
@@ -69,18 +71,19 @@ export interface Manifest {
 }
 
 /** The number rises with each change of the format. */
-const format = 'zoospec-checkpoint/3'
+const format = 'zoospec-checkpoint/4'
 
 /** The key in `Identity.files` for the digest of the spec and the checker. */
 const ownCodeKey = 'zoospec itself'
 
-const beginAnew = 'start over: without --resume, or with another folder'
+export const beginAnew = 'start over: without --resume, or with another folder'
 
 export const manifestName = 'checkpoint.json'
 
 export function manifestOf(
   { identity, standing, visited, waiting, found, edges, others }: SavedRun,
   generation: number,
+  checksums: Manifest['checksums'],
 ): Manifest {
   const lengths = (chunks: readonly Int32Array[]) => chunks.map(({ length }) => length)
   return {
@@ -88,6 +91,7 @@ export function manifestOf(
     generation,
     identity,
     standing,
+    checksums,
     tableBytes: visited.buffer.byteLength,
     waiting: waiting.length,
     found: found.length,

@@ -1,13 +1,9 @@
 /**
- * Detects an unbounded variable in a model, such as a counter that a user has added. The model checker would never finish with
- * one. The sign is a path on which the same state keeps recurring, except that some numbers or arrays are larger each time.
- *
- * `space` is the model with states encoded as integers, and steps as numbers (`codes`). `space.plain` is the same model
- * with ordinary objects. `confirmed` replays steps on it, and builds the counterexample.
+ * Looks for an unbounded variable in a model, such as a counter that a user has added. The model checker would never finish with
+ * one. The sign is a path on which the same state keeps recurring, except that some numbers or arrays are larger each time. A
+ * counter with a high limit looks the same, so this is only a warning.
  */
-import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { AnyModel, Space, Path } from '../model/space.js'
-import { confirmed } from '../replay/confirmed.js'
 import type { SearchData } from './explain-findings.js'
 import { depthOf, pathTo } from './path-to-state.js'
 
@@ -17,13 +13,8 @@ const minRecurrences = 10
 /** States that are sampled to find a deep one. */
 const samples = 500
 
-/** Samples the visited states, and examines the path to the deepest. Returns a counterexample if a variable keeps growing there. */
-export function endlessGrowth({
-  space,
-  visited,
-  fingerprintMask,
-  request,
-}: SearchData): Counterexample | null {
+/** Samples the visited states, and examines the path to the deepest. Returns a warning if a variable keeps growing there. */
+export function endlessGrowth({ space, visited, fingerprintMask }: SearchData): string | null {
   let [farthest, depth] = [-1, 0]
   const stride = Math.max(1, Math.floor(visited.capacity / samples))
   for (let index = 0; index < visited.capacity; index += stride) {
@@ -31,21 +22,16 @@ export function endlessGrowth({
     if (steps > depth) [farthest, depth] = [index, steps]
   }
   if (farthest === -1) return null
-  return growthOnPath(space, request, pathTo(space, visited, farthest, fingerprintMask))
+  return growthOnPath(space, pathTo(space, visited, farthest, fingerprintMask))
 }
 
-/** Replays a path, and returns the prefix that shows unbounded growth as a counterexample; null if there is none. */
-export function growthOnPath(
-  space: Space,
-  request: ModelRequest,
-  { start, codes }: Path,
-): Counterexample | null {
+/** Replays a path, and returns a warning if a variable keeps growing on it. */
+export function growthOnPath(space: Space, { start, codes }: Path): string | null {
   const { plain } = space
   const actions = codes.map((code) => space.action(code))
   const states = [space.decode(start)]
   for (const action of actions) states.push(plain.next(states.at(-1), action))
-  const growth = growthAlong(plain, states)
-  return growth && confirmed(plain, request, states[0], actions.slice(0, growth.steps), growth.violation)
+  return growthAlong(plain, states)
 }
 
 interface GrownValue {
@@ -56,14 +42,8 @@ interface GrownValue {
 /** A path may leave the growing cycle before it ends. So this many evenly spaced prefixes are tried, longest first. */
 const points = 20
 
-interface Growth {
-  readonly violation: Violation
-  /** The length of the prefix that shows the growth. */
-  readonly steps: number
-}
-
 /** What grows along a path; null where nothing does. */
-function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null {
+function growthAlong(model: AnyModel, states: readonly unknown[]): string | null {
   for (let point = points; point > 0; point--) {
     const end = Math.floor(((states.length - 1) * point) / points)
     const recurrences = growthUpTo(states, end)
@@ -71,11 +51,7 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
     const shown = recurrences.slice(0, minRecurrences)
     // The message shows only the last few values.
     const last = shown.slice(-4).map(({ value }) => formatValue(value))
-    const found = `${nameOf(shown[0]!.path, model.processes)} grows without end: ${last.join(', ')}, while everything else repeats; give it a bound`
-    return {
-      violation: { kind: 'error', rule: 'exception', name: 'no variable may grow without end', found },
-      steps: shown.at(-1)!.at,
-    }
+    return `${nameOf(shown[0]!.path, model.processes)} keeps growing while everything else repeats: ${last.join(', ')}, … Unless it has a limit, this check will never end; press Ctrl-C, and give it one`
   }
   return null
 }
@@ -85,13 +61,10 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
  * example, if states 2, 5 and 8 differ only in `pings` being 1, 2 and 3, the result is `pings` = 2 at 5, and 3 at 8. If
  * several variables grow together, the first stands for all.
  */
-function growthUpTo(
-  states: readonly unknown[],
-  end: number,
-): readonly (GrownValue & { readonly at: number })[] {
+function growthUpTo(states: readonly unknown[], end: number): readonly GrownValue[] {
   let later = end
   let growingVariables: string | null = null
-  const recurrences: (GrownValue & { readonly at: number })[] = []
+  const recurrences: GrownValue[] = []
   for (let at = end - 1; at >= 0; at--) {
     const values = grownBetween(states[at], states[later], '') ?? []
     const [first] = values
@@ -99,7 +72,7 @@ function growthUpTo(
     const named = values.map(({ path }) => path).join()
     if (growingVariables !== null && named !== growingVariables) continue
     growingVariables = named
-    recurrences.unshift({ ...first, at: later })
+    recurrences.unshift(first)
     later = at
   }
   return recurrences

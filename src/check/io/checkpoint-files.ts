@@ -4,9 +4,11 @@
  */
 import * as fs from 'node:fs'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 import {
   batchLines,
   batchOf,
+  beginAnew,
   CheckpointError,
   type Identity,
   isOfAnotherGeneration,
@@ -26,18 +28,31 @@ const chunkBytes = 1 << 26
 export function writeCheckpoint(directory: string, run: SavedRun): void {
   fs.mkdirSync(directory, { recursive: true })
   const generation = (manifestIn(directory)?.generation ?? 0) + 1
-  const file = (name: string) => join(directory, `${name}.${generation}`)
-  const { visited, waiting, found, edges, others } = run
-  writeFile(file('table'), [bytesOf(visited.words)])
-  writeFile(file('edges'), edges.map(bytesOf))
-  if (others !== undefined) {
-    writeFile(file('parents'), others.parents.map(bytesOf))
-    writeFile(file('states'), others.states.map(bytesOf))
+  const checksums: Record<string, number> = {}
+  const write = (name: string, chunks: readonly Uint8Array[], part = '') => {
+    const file = `${name}.${generation}${part}`
+    writeFile(join(directory, file), chunks)
+    checksums[file] = checksumOf(chunks)
   }
-  waiting.forEach((batch, at) => writeBatch(file(`waiting-${at}`), batch))
-  found.forEach((batch, at) => writeBatch(file(`found-${at}`), batch))
-  writeFile(file(manifestName), [Buffer.from(JSON.stringify(manifestOf(run, generation)))])
-  fs.renameSync(file(manifestName), join(directory, manifestName))
+  const { visited, waiting, found, edges, others } = run
+  write('table', [bytesOf(visited.words)])
+  write('edges', edges.map(bytesOf))
+  if (others !== undefined) {
+    write('parents', others.parents.map(bytesOf))
+    write('states', others.states.map(bytesOf))
+  }
+  for (const [queue, batches] of Object.entries({ waiting, found }))
+    for (const [at, batch] of batches.entries()) {
+      write(`${queue}-${at}`, [bytesOf(batch.rows)], '-rows')
+      write(
+        `${queue}-${at}`,
+        batchLines(batch).map((text) => Buffer.from(text)),
+        '-texts',
+      )
+    }
+  const pending = join(directory, `${manifestName}.${generation}`)
+  writeFile(pending, [Buffer.from(JSON.stringify(manifestOf(run, generation, checksums)))])
+  fs.renameSync(pending, join(directory, manifestName))
   removeOthers(directory, generation)
 }
 
@@ -49,6 +64,7 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
   const manifest = manifestIn(directory)
   if (manifest === null) throw new CheckpointError(`${directory} holds no checkpoint`)
   requireSameRun(directory, manifest.identity, identity)
+  for (const [name, checksum] of Object.entries(manifest.checksums)) verify(join(directory, name), checksum)
   const file = (name: string) => join(directory, `${name}.${manifest.generation}`)
   const { tableBytes } = manifest
   const table = new Int32Array(shared ? new SharedArrayBuffer(tableBytes) : new ArrayBuffer(tableBytes))
@@ -91,19 +107,35 @@ function manifestIn(directory: string): Manifest | null {
   return fs.existsSync(path) ? readManifest(fs.readFileSync(path, 'utf8'), path) : null
 }
 
-function writeBatch(path: string, batch: StateBatch): void {
-  writeFile(`${path}-rows`, [bytesOf(batch.rows)])
-  writeFile(
-    `${path}-texts`,
-    batchLines(batch).map((text) => Buffer.from(text)),
-  )
+/** A queue that was cut short would otherwise leave states unexplored, without any sign. */
+function verify(path: string, expected: number): void {
+  if (!fs.existsSync(path)) throw new CheckpointError(`${path} is missing. Restore it, or ${beginAnew}`)
+  const buffer = Buffer.allocUnsafe(Math.min(chunkBytes, fs.statSync(path).size + 1))
+  const file = fs.openSync(path, 'r')
+  let checksum = 0
+  try {
+    for (let read; (read = fs.readSync(file, buffer)) > 0;)
+      checksum = crc32(buffer.subarray(0, read), checksum)
+  } finally {
+    fs.closeSync(file)
+  }
+  if (checksum !== expected)
+    throw new CheckpointError(`${path} is damaged: its checksum is wrong. Restore it, or ${beginAnew}`)
+}
+
+function checksumOf(chunks: readonly Uint8Array[]): number {
+  let checksum = 0
+  for (const chunk of chunks)
+    for (let at = 0; at < chunk.byteLength; at += chunkBytes)
+      checksum = crc32(chunk.subarray(at, at + chunkBytes), checksum)
+  return checksum
 }
 
 function readBatch(path: string): StateBatch {
-  const bytes = readWhole(`${path}-rows`)
+  const bytes = fs.readFileSync(`${path}-rows`)
   const rows = new Int32Array(bytes.byteLength / 4)
   bytesOf(rows).set(bytes)
-  return batchOf(readWhole(`${path}-texts`).toString(), rows)
+  return batchOf(fs.readFileSync(`${path}-texts`, 'utf8'), rows)
 }
 
 function bytesOf(words: Int32Array): Uint8Array {
@@ -119,11 +151,6 @@ function writeFile(path: string, chunks: readonly Uint8Array[]): void {
   } finally {
     fs.closeSync(file)
   }
-}
-
-function readWhole(path: string): Buffer {
-  if (!fs.existsSync(path)) throw new CheckpointError(`${path} is missing`)
-  return fs.readFileSync(path)
 }
 
 /** Fills arrays from a file, which must hold that much and no more. */

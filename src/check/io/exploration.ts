@@ -45,10 +45,11 @@ export class Exploration {
   private started = performance.now()
   private savedAt = performance.now()
   private readonly findings = new Map<string, Finding>()
-  /** A reason why the run would never end. */
+  /** A function that never returns. */
   private endless: Counterexample | null = null
   /** The next depth at which to search for a variable that grows without end. */
   private growthAt = 150
+  private hasWarned = false
   /** The number of new states at each depth. `waiting` is the size of the current level. */
   private readonly levels: number[] = []
   private waiting = 0
@@ -275,8 +276,10 @@ export class Exploration {
   /** Variants and models of users may have variables that grow without end. Checked now and then in long runs. */
   private lookForGrowth(): void {
     const { request } = this.options
-    if (request.variant === undefined && !isModelFile(request.model)) return
-    this.endless ??= endlessGrowth(this.explored())
+    if (this.hasWarned || (request.variant === undefined && !isModelFile(request.model))) return
+    const warning = endlessGrowth(this.explored())
+    this.hasWarned = warning !== null
+    if (warning !== null) this.reportProgress({ warning })
   }
 
   private stop(why: string): void {
@@ -284,13 +287,14 @@ export class Exploration {
     stopAll(this.shared)
   }
 
-  private reportProgress(): void {
+  private reportProgress(more: { readonly warning?: string } = {}): void {
     const [generated, distinct] = [this.count(generatedStates), this.count(distinctStates)]
     this.options.progress?.({
       ...progressOf(this.levels, distinct),
       generated,
       ratePerSecond: this.rate(generated),
       memoryBytes: memoryTaken(),
+      ...more,
     })
   }
 

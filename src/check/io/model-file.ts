@@ -1,9 +1,11 @@
 /** Loads the user's file of `--model FILE`: a module that exports a `model` or a client `recipe`, or an operator's procedure as text. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { AnyStateMachine } from 'xstate'
+import { checkedModel } from '../model/checked-model.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { InputError, rejectMisspelt } from '../model/input-error.js'
 import type { Model } from '../model/model.js'
+import { callUser } from '../model/user-calls.js'
 import { type OwnRecipe, ownRecipeModel } from '../systems/recipes/own-recipe.js'
 import type { Space } from '../model/space.js'
 import { procedureSpace } from '../systems/lists/procedure-space.js'
@@ -26,13 +28,12 @@ export async function loadModel({ model: path, bounds }: ModelRequest): Promise<
     const found = names.length === 0 ? '' : `; found exports ${names.join(', ')}`
     throw new InputError(`${path}: expected export const model, or recipe${found}`)
   }
-  const made: unknown =
-    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(bounds) : value
+  const made: unknown = typeof value === 'function' ? callUser('model', () => value(bounds)) : value
   for (const part of parts)
     if (typeof made !== 'object' || made === null || !(part in made))
       throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
   rejectMisspelt(made as object, ['goal', 'mayEnd'], `${path}: the model`)
-  return made as Model<unknown, unknown>
+  return checkedModel(path, made as Model<unknown, unknown>)
 }
 
 /** Refuses a bound that a model of one's own ignores. Only a new check does: a stored counterexample may have such a bound. */
@@ -43,7 +44,8 @@ export async function rejectUnreadBounds({ model: path, bounds }: ModelRequest):
   if (model === undefined) return
   const read = new Set<string | symbol>()
   if (typeof model === 'function') {
-    model(new Proxy(bounds, { get: (all, name) => read.add(name) && Reflect.get(all, name) }))
+    const watched = new Proxy(bounds, { get: (all, name) => read.add(name) && Reflect.get(all, name) })
+    callUser('model', () => model(watched))
     // A model may also read a bound later, in a step.
     for (const text of readSources([path]).values())
       for (const word of text?.split(/[^\w$]+/) ?? []) read.add(word)

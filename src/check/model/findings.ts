@@ -3,6 +3,7 @@ import { formatPart } from './changes.js'
 import type { Violation } from './counterexample.js'
 import { formatErrorPlace } from './error-place.js'
 import type { AnyModel, Path } from './space.js'
+import { ModelError } from './user-calls.js'
 
 /** A violation, and the fingerprint of its state. */
 export interface Finding {
@@ -45,6 +46,13 @@ export function deadlock(model: AnyModel, state: unknown): Violation {
 /** The violation for an exception in a function of the model. Throws errors about the checker's own memory again. */
 export function thrown(error: unknown): Violation {
   if (isOutOfMemory(error)) throw error
+  if (error instanceof ModelError)
+    return {
+      kind: 'error',
+      rule: 'exception',
+      name: 'a function of the model is faulty',
+      found: error.message,
+    }
   const found =
     error instanceof Error ? `${error.name}: ${error.message}${formatErrorPlace(error)}` : String(error)
   return {

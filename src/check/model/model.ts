@@ -149,10 +149,15 @@ export interface Vocabulary<State, Action> {
 
 /**
  * Why the goal need not be reachable. `over`: the bounds allow no attempt. `last try`: they allow only the current one,
- * so reaching `over` is enough. All successors of a `last try` are one too, or `over`. The built-in models name
- * their reason in place of `over`. `not asked` exempts a state, but reaching it is not enough for a `last try`.
+ * so reaching `over` is enough. All successors of a `last try` are one too, or `over`.
  */
-export type Excuse = Waiver | 'last try'
+export type Excuse = 'over' | 'last try'
+
+/**
+ * An {@link Excuse}, or the reason that a built-in model gives in place of `over`. `not asked` exempts a state, but reaching it
+ * is not enough for a `last try`.
+ */
+export type Exemption = Excuse | Waiver
 
 /** A bounded liveness property: from every reachable state, some path without faults leads to a state that holds. */
 export interface Goal<State, Action> {
@@ -161,7 +166,7 @@ export interface Goal<State, Action> {
   /** Whether the goal is reached in a state. */
   holds(state: State): boolean
   /** Why the bounds may prevent the goal; null if they don't. */
-  excuse?(state: State): Excuse | null
+  excuse?(state: State): Exemption | null
   /**
    * Whether the goal holds and all requests that the bounds allow were served. Some state must be like that: a service
    * that refuses everything violates no invariant.

@@ -5,7 +5,7 @@
  */
 import type { Part } from './in-parts.js'
 import type { Coverage } from '../coverage/coverage.js'
-import type { Excuse, Invariant, Stage, StepDescription } from './model.js'
+import type { Exemption, Invariant, Stage, StepDescription } from './model.js'
 import type { ShownPart, ShownState } from './shown.js'
 
 /**
@@ -110,7 +110,7 @@ export interface Network<Local, Event, Message, World, Note, View> {
     /** What is missing, in words, for a state that can't reach the goal. */
     lacks?(world: World, views: readonly View[]): string
     /** Why the bounds may prevent the goal; null if they don't. */
-    excuse?(world: World, views: readonly View[]): Excuse | null
+    excuse?(world: World, views: readonly View[]): Exemption | null
     /** Whether the goal holds and all requests that the bounds allow were served. Some state must be like that. */
     isDone?(world: World, views: readonly View[]): boolean
   }

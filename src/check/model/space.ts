@@ -5,7 +5,7 @@
  */
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import { type Hashes, SlotHashes } from '../values/fingerprint.js'
-import type { Excuse, Model } from './model.js'
+import type { Exemption, Model } from './model.js'
 import type { Waiver } from '../coverage/waivers.js'
 
 export type AnyModel = Model<unknown, unknown>
@@ -111,7 +111,7 @@ export abstract class Space {
   /** Whether the goal holds in `current`, and all client requests are served. */
   abstract isDone(): boolean
   /** Why the goal need not be possible from `current`; null where it must. */
-  abstract excuse(): Excuse | null
+  abstract excuse(): Exemption | null
   /** Whether `current` may be without a successor. */
   abstract mayEnd(): boolean
 

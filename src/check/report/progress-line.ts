@@ -61,12 +61,17 @@ export function progressLine(sink: ProgressSink, now: () => number): ProgressLin
       sink.write(`${name}: ${text}\n`)
     }
   }
+  const clear = () => {
+    if (shown) sink.write('\r\u001b[2K')
+    shown = false
+  }
   return {
     say: (name, doing) => put(name, doing, activityEveryMs),
-    show: (name, progress) => put(name, formatProgress(progress), countsEveryMs),
-    clear() {
-      if (shown) sink.write('\r\u001b[2K')
-      shown = false
+    show(name, progress) {
+      if (progress.warning === undefined) return put(name, formatProgress(progress), countsEveryMs)
+      clear()
+      sink.write(`warning: ${name}: ${progress.warning}\n`)
     },
+    clear,
   }
 }

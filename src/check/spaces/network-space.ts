@@ -6,7 +6,7 @@
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
 import { excuseFor } from '../coverage/waivers.js'
-import type { Excuse } from '../model/model.js'
+import type { Exemption } from '../model/model.js'
 import type { AnyModel, Components, SuccessorCallback, Space } from '../model/space.js'
 import { type Hashes, mixLow } from '../values/fingerprint.js'
 import { Column } from '../values/int-tables.js'
@@ -142,7 +142,7 @@ export class NetworkSpace extends NetworkRow {
     return (this.worldFlags() & doneFlag) !== 0
   }
 
-  excuse(): Excuse | null {
+  excuse(): Exemption | null {
     const isAsked = this.network.goal?.ofAll?.from(this.tables.everythingIn(this.current)) !== false
     return excuseFor(isAsked, excuseIn(this.worldFlags()))
   }

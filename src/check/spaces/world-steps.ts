@@ -3,7 +3,7 @@
  * "overview": the interned tuple of the world and its view of each process.
  */
 import { deedOf } from '../values/canonical.js'
-import type { Excuse } from '../model/model.js'
+import type { Exemption } from '../model/model.js'
 import { excuses } from '../coverage/waivers.js'
 import type { WorldStep } from '../model/network.js'
 import { Column, Pool, TupleTable } from '../values/int-tables.js'
@@ -21,7 +21,7 @@ export const doneFlag = 4
 export const enduresFlag = 8
 const excuseShift = 4
 
-export const excuseIn = (flags: number): Excuse | null => excuses[flags >> excuseShift] ?? null
+export const excuseIn = (flags: number): Exemption | null => excuses[flags >> excuseShift] ?? null
 
 /** A step of the world, with interned ids for its values. */
 export interface NumberedWorldStep {

@@ -5,6 +5,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { isComparison, type Invariant, type Model, type Unreduced } from '../model/model.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import type { Network } from '../model/network.js'
+import { askUser, askUserStrictly } from '../model/user-calls.js'
 import { unexcused } from './replaced-rules.js'
 import type { StepViolation, Statement } from './statements.js'
 
@@ -45,7 +46,13 @@ function ownGoal<Name extends keyof ModelStates>(variant: Variant, models: reado
   if (goal === undefined) return undefined
   const { holds, from = () => true, ...rest } = goal as Extract<OwnGoal, { readonly model: Name }>
   type Ask = (...seen: ModelStates[Name]) => boolean
-  return { ...rest, holds: holds as Ask, from: from as Ask }
+  return {
+    ...rest,
+    holds: (...seen: ModelStates[Name]) =>
+      askUser(`holds of the goal ${goal.rule}`, () => (holds as Ask)(...seen)),
+    from: (...seen: ModelStates[Name]) =>
+      askUserStrictly(`from of the goal ${goal.rule}`, () => (from as Ask)(...seen)),
+  }
 }
 
 /**

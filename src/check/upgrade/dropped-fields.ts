@@ -3,7 +3,6 @@
  * the fields of its own version.
  */
 import type { Variant } from '../../../spec/variants/variant.js'
-import { MachineFailure } from '../coverage/pure-steps.js'
 import { isFields } from '../values/canonical.js'
 import { serverIn, type ServerNetwork } from './versions.js'
 
@@ -38,12 +37,9 @@ function mapWithin<Value>(value: Value, replace: (record: Fields) => Fields): Va
   ) as Value
 }
 
-/** A variant's machines copy every field, so only its `keeps` can tell which ones it knows. Throws if it has none. */
-export function keepsField(version: Variant | undefined, name: string): boolean {
-  if (version !== undefined && version.keeps === undefined)
-    throw new MachineFailure(`from needs keeps: ['${name}'] if it stores this field, or else keeps: []`)
-  return version?.keeps?.includes(name) ?? false
-}
+/** A variant's machines copy every field, so only its `keeps` can tell which ones it knows. Without that list, it keeps all. */
+export const keepsField = (version: Variant | undefined, name: string): boolean =>
+  version !== undefined && (version.keeps?.includes(name) ?? true)
 
 /** The old version's model. */
 export function withDroppedFields(network: ServerNetwork, version: Variant | undefined): ServerNetwork {
@@ -55,14 +51,12 @@ export function withDroppedFields(network: ServerNetwork, version: Variant | und
       const unknown = new Set<string>()
       // After a rollback, the disk has the new version's transactions.
       mapWithin(event.type === 'START' ? serverIn(local) : event, (record) => {
-        for (const name of addedTo(record)) if (!version?.keeps?.includes(name)) unknown.add(name)
+        for (const name of addedTo(record)) if (!keepsField(version, name)) unknown.add(name)
         return record
       })
       if (step === null || unknown.size === 0) return step
-      function drop(record: Fields): Fields {
-        const dropped = addedTo(record).filter((name) => unknown.has(name) && !keepsField(version, name))
-        return Object.fromEntries(Object.entries(record).filter(([name]) => !dropped.includes(name)))
-      }
+      const drop = (record: Fields): Fields =>
+        Object.fromEntries(Object.entries(record).filter(([name]) => !unknown.has(name)))
       return { ...step, local: mapWithin(step.local, drop), sends: mapWithin(step.sends, drop) }
     },
   }

@@ -136,6 +136,10 @@ export async function checkUpgrade(
   if (requests.length + replicas.length === 0)
     return open(unmixed ?? 'no model of this check mixes versions of a changed machine')
 
+  if (variant.from !== undefined && variant.from.keeps === undefined)
+    output.aside.write(
+      `warning: ${variant.from.id} has no keeps, so old servers are assumed to store and pass on every new field of a transaction or vote. Apache drops unknown fields; to check that, add keeps: [] to the variant in from\n`,
+    )
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)
   const onTree = replicas.map((request) => ({ request, isWalk: false }))

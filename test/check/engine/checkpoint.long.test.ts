@@ -90,7 +90,7 @@ test('a checkpoint of something else is refused', async (t) => {
   // A slow run has written more than one.
   const table = fs.readdirSync(directory).find((name) => name.startsWith('table.'))!
   fs.truncateSync(join(directory, table), 100)
-  t.regex((await refused({ request }))!.message, /damaged: 100 bytes/)
+  t.regex((await refused({ request }))!.message, /table\.\d+ is damaged/)
   fs.writeFileSync(join(directory, 'checkpoint.json'), '{')
   t.regex((await refused({ request }))!.message, /not JSON/)
   fs.rmSync(join(directory, 'checkpoint.json'))

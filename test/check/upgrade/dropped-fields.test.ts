@@ -40,10 +40,8 @@ test('an old version keeps a field that it declares', (t) => {
   t.deepEqual(findHolders('ensemble', stamped.besideKeeper), ['new', 'old'])
 })
 
-test('an old version that would store a field must declare what it keeps', (t) => {
-  t.throws(() => findHolders('ensemble', changes.undeclaredStamp), {
-    message: /from needs keeps: \['stamp'\]/,
-  })
+test('an old version without keeps stores every field', (t) => {
+  t.deepEqual(findHolders('ensemble', changes.undeclaredStamp), ['new', 'old'])
 })
 
 test('an old server drops a new field of a vote', (t) => {

@@ -63,7 +63,7 @@ const cases: readonly (readonly [keyof typeof changes, Rollout, RegExp, string?,
   ['countsVersions', 'new', /^SERVICE-25 version of \/a/, empty, { requests: 2, fuzzy: true }],
   ['keptField', true, holds],
   ['droppedField', true, /^SERVICE-25 version of \/a is 1 on new server 1, but 0/],
-  ['undeclaredField', true, /from needs keeps: \['wide'\]/],
+  ['undeclaredField', true, holds],
   ['emptyAclLocks', 'offline', holds, usual, { requests: 2 }],
   [
     'emptyAclLocks',

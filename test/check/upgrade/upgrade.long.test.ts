@@ -86,7 +86,6 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
     '0',
     ...calm,
   ],
-  ['undeclaredStamp', 2, /upgrade: not known: .*from needs keeps: \['stamp'\]/],
   ['oldIsBroken', 1, /upgrade: not known: with old servers alone/],
 ]
 
@@ -233,6 +232,21 @@ test.serial('a variant that fails by itself gets no advice, and the output says 
   t.is(await checkWith(engine, args, output, new AbortController().signal), 1)
   t.regex(output.said(), /^no upgrade was checked: the variant must first hold without old servers$/m)
   t.notRegex(output.text(), /upgrade: /)
+})
+
+test.serial('an old version without keeps gets advice, and a warning about the assumption', async (t) => {
+  const output = kept()
+  const args = [
+    '--variant',
+    fileOf(t, 'undeclaredStamp'),
+    '--upgrade',
+    '--no-beyond',
+    '--workers',
+    '1',
+    ...calm,
+  ]
+  t.is(await checkWith(engine, args, output, new AbortController().signal), 0)
+  t.regex(output.said(), /^warning: .* has no keeps/m)
 })
 
 test.serial('an old version must be a variant', async (t) => {

@@ -4,36 +4,62 @@ import test from 'ava'
 import { fileURLToPath } from 'node:url'
 import { check } from '../../../src/check/io/explore-space.js'
 import { sourceOf } from '../../../src/check/io/requested-space.js'
+import { temporaryFile } from '../../support/folders.js'
 import { boundsOf } from './compared-models.js'
 
 const bounds = boundsOf('ensemble', { servers: 2, epochs: 1, crashes: 0 })
 const timeout = 1500
 
-const endless: readonly (readonly [variant: string, names: RegExp])[] = [
-  [
-    'loops-for-ever',
-    /^machine follower, COMMIT in broadcast: isNextCommit has not returned within 1\.5 seconds$/,
-  ],
-  [
-    'counts-pings',
-    /^pings of server \d grows without end: \d+, \d+, \d+, \d+, while everything else repeats/,
-  ],
-  ['sends-for-ever', /^what server \d sends to server \d grows without end: \d+ items/],
-]
+const requestOf = (variant: string) => ({
+  model: 'ensemble',
+  bounds,
+  variant: fileURLToPath(new URL(`./endless/${variant}.js`, import.meta.url)),
+})
 
-for (const [variant, names] of endless)
-  test.serial(`${variant}: the run fails, and names it`, async (t) => {
-    const file = fileURLToPath(new URL(`./endless/${variant}.js`, import.meta.url))
-    const request = { model: 'ensemble', bounds, variant: file }
-    const { verdict, violations } = await check(sourceOf(request), {
-      request,
-      callTimeout: timeout,
-      capacity: 1000,
-    })
-    t.is(verdict, 'failed')
-    t.regex(violations[0]!.violation.found, names)
-    t.true(violations[0]!.steps.length > 10, 'the way there')
+test.serial('a guard that never returns fails the run, which reports it', async (t) => {
+  const request = requestOf('loops-for-ever')
+  const { verdict, violations } = await check(sourceOf(request), {
+    request,
+    callTimeout: timeout,
+    capacity: 1000,
   })
+  t.is(verdict, 'failed')
+  t.regex(
+    violations[0]!.violation.found,
+    /^machine follower, COMMIT in broadcast: isNextCommit has not returned within 1\.5 seconds$/,
+  )
+  t.true(violations[0]!.steps.length > 10, 'the way there')
+})
+
+for (const [variant, expected] of [
+  ['counts-pings', /^pings of server \d keeps growing .*: \d+, \d+, \d+, \d+/],
+  ['sends-for-ever', /^what server \d sends to server \d keeps growing .*: \d+ items/],
+] as const)
+  test.serial(`${variant}: the run warns of the variable that grows`, async (t) => {
+    const [request, stop] = [requestOf(variant), new AbortController()]
+    const { verdict } = await check(sourceOf(request), {
+      request,
+      capacity: 1000,
+      signal: stop.signal,
+      progress: ({ warning }) => warning && stop.abort(warning),
+    })
+    t.is(verdict, 'unfinished')
+    t.regex(String(stop.signal.reason), expected)
+  })
+
+test('a counter with a high limit gets one warning, and its verdict', async (t) => {
+  const source = `export const model = { name: 'counter', processes: [], invariants: [], mayEnd: () => true,
+    initial: () => [{ n: 0 }], actions: ({ n }) => (n < 700 ? ['add'] : []), next: ({ n }) => ({ n: n + 1 }),
+    tell: () => ({ text: 'adds', rules: [] }), show: () => ({}) }`
+  const request = { model: temporaryFile(t, 'counter.mjs', source), bounds: {} }
+  let warnings = 0
+  const { verdict } = await check(sourceOf(request), {
+    request,
+    capacity: 1000,
+    progress: ({ warning }) => (warnings += Number(warning !== undefined)),
+  })
+  t.deepEqual([verdict, warnings], ['holds', 1])
+})
 
 test('a run that gets no processor for a while does not fail', async (t) => {
   const variant = fileURLToPath(new URL('./endless/stands-still.js', import.meta.url))

@@ -2,7 +2,7 @@
  * A slow and simple explorer, to check the checker: breadth first over plain objects, which are compared by their JSON with
  * sorted keys. It shares nothing with `src/check/engine`.
  */
-import type { Excuse } from '../../../src/check/model/model.js'
+import type { Exemption } from '../../../src/check/model/model.js'
 
 /** Something that must hold, and doesn't. */
 export interface FoundViolation {
@@ -28,7 +28,7 @@ export interface SimpleSystem {
     readonly isShownAtStandstill: boolean
     holds(state: unknown): boolean
     isDone(state: unknown): boolean
-    excuse(state: unknown): Excuse | null
+    excuse(state: unknown): Exemption | null
   }
 }
 

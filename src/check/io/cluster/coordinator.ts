@@ -212,8 +212,10 @@ export class Coordinator {
       const sample = results.find((result) => result.sample !== undefined)?.sample
       if (depth < growthAt || sample === undefined) continue
       growthAt *= 2
-      const endless = growthOnPath(this.options.space, this.options.request, await this.paths.to(sample))
-      if (endless !== null) return this.result([endless], await this.sums(), stopped, bounds, false)
+      const warning = growthOnPath(this.options.space, await this.paths.to(sample))
+      if (warning === null) continue
+      this.options.tell?.(`warning: ${warning}`)
+      growthAt = Infinity
     }
     const violations: Counterexample[] = []
     for (const finding of findings.values())

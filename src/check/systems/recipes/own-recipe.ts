@@ -7,6 +7,8 @@ import type { Data } from '../../../../spec/recipes/request.js'
 import { givenBounds, type BoundOptions, type ModelOption } from '../../model/model-options.js'
 import { didYouMean, InputError } from '../../model/input-error.js'
 import type { Model } from '../../model/model.js'
+import { askUser } from '../../model/user-calls.js'
+import { frozen } from '../../values/frozen.js'
 import { recipeBoundOptions } from './recipe-systems.js'
 import { misplacedRequest } from './misplaced-requests.js'
 import { mistakeIn } from './request-mistakes.js'
@@ -64,6 +66,9 @@ export function ownRecipeModel(
   checkRequests(machine.root, refuse)
   const misplaced = misplacedRequest(machine.root)
   if (misplaced !== null) refuse(misplaced)
+  for (const [field, conditions] of Object.entries({ always, reachable }))
+    if (typeof conditions !== 'object')
+      refuse(`${field} must name its conditions, as in { 'one holder at most': (world) => … }`)
   const goals = Object.entries(reachable)
   if (goals.length > 1) refuse('a recipe has one goal at most; join them in one function')
   const bounds = givenBounds(ownBoundOptions, given, 'a recipe', refuse)
@@ -73,11 +78,16 @@ export function ownRecipeModel(
     machine,
     calls,
     ...(znodes === undefined ? {} : { znodes }),
-    invariants: Object.entries(always).map(([what, holds]) => statement(name, what, holds)),
-    ...goals.map(([what, holds]) => ({ goal: { rule: name, name: what, holds } }))[0],
+    invariants: Object.entries(always).map(([what, holds]) => statement(name, what, checked(what, holds))),
+    ...goals.map(([what, holds]) => ({ goal: { rule: name, name: what, holds: checked(what, holds) } }))[0],
   }
   return recipeModel(recipe, bounds)
 }
+
+const checked =
+  (name: string, holds: (world: RecipeWorld) => boolean) =>
+  (world: RecipeWorld): boolean =>
+    askUser(`the condition "${name}"`, () => holds(frozen(world)))
 
 /** A request that depends on the context is checked when it is asked. */
 function checkRequests(node: AnyStateNode, refuse: (what: string) => never): void {
