@@ -113,7 +113,7 @@ export function composedNetwork(
     invariants: { ...composedInvariants(voters, stepElection.order), views: ofViews(ensemble) },
 
     goal: {
-      ...livenessOf(ensemble),
+      ...livenessOf(ensemble, true),
       // A server that is refused in its last round can't look again. Until then, that round must not hang.
       excuse(_: World, views: readonly ComposedView[]): 'no round' | 'last try' | null {
         if (views.some((view) => view.isCutOff)) return 'no round'

@@ -12,8 +12,9 @@ export const servesAll = ({ committed }: World, { isServing, isBehind, served }:
 /**
  * The goal: from every state, one in which `holds` is true must be reachable. `world` has the network's faults and the committed
  * writes; `views` has a summary of each server, at index sid - 1.
+ * @param joinsByElection whether a server needs a quorum's notifications to join a leader (ELECTION-54)
  */
-export function livenessOf(ensemble: Ensemble) {
+export function livenessOf(ensemble: Ensemble, joinsByElection = false) {
   // The sid of a serving leader, or 0.
   const leaderIn = (views: readonly View[]): Sid =>
     views.findIndex(({ life, isServing }) => life === 'leading' && isServing) + 1
@@ -22,13 +23,22 @@ export function livenessOf(ensemble: Ensemble) {
   const isEnough = (sids: readonly Sid[]): boolean =>
     isQuorum(ensemble, sids, 'epoch') && isQuorum(ensemble, sids, 'write')
 
-  /** Running servers that a leader reaches, without those that have accepted a later epoch (BROADCAST-26). */
+  /** Whether a quorum has settled on the leader, but a looking server reaches too few of them to learn that. */
+  function isKeptOut(sid: Sid, leader: Sid, world: World, views: readonly View[]): boolean {
+    if (!joinsByElection || viewOf(views, sid).life !== 'looking') return false
+    const settled = sidsWhere(views, (view) => view.leader === leader)
+    const reached = settled.filter((other) => reaches(world, sid, other))
+    return isQuorum(ensemble, settled, 'epoch') && !isQuorum(ensemble, reached, 'epoch')
+  }
+
+  /** Running servers that a leader reaches, without those that can't join it, or have accepted a later epoch (BROADCAST-26). */
   const expectedToServe = (leader: Sid, world: World, views: readonly View[]): readonly Sid[] =>
     sidsWhere(
       views,
       ({ life, isServing, acceptedEpoch }, sid) =>
         life !== 'down' &&
         reaches(world, leader, sid) &&
+        !isKeptOut(sid, leader, world, views) &&
         (isServing || acceptedEpoch <= viewOf(views, leader).acceptedEpoch),
     )
 

@@ -1,8 +1,10 @@
 /** What must hold in each step of a replicated tree, whichever versions its servers run. */
 import type { Invariant } from '../../notation/invariant.js'
 import { isEqual } from '../../notation/is-equal.js'
+import type { Znode } from '../../tree/tree-types.js'
 import { ErrorCode, errorName } from '../../vocabulary/index.js'
 import { findDifference } from '../recovery-invariants.js'
+import type { Database } from '../replay-model.js'
 import type { ReplicasWorld } from './replicas-world.js'
 import type { Served } from './serve-replicated.js'
 
@@ -60,7 +62,28 @@ export const replicasInvariants: readonly Invariant<[step: ReplicasStep, before:
         : null
     },
   },
+  {
+    rule: 'SERVICE-25',
+    name: 'no mix refuses a request that both versions grant',
+    broken: ({ op, err, isGrantedUnmixed }) =>
+      err && isGrantedUnmixed
+        ? `${op} fails with ${errorName(err)}, but succeeds on old servers alone, and on new ones`
+        : null,
+  },
 ]
+
+/** Clients see only the spec's fields of a znode, so a version may keep notes of its own there. */
+function withoutPrivateFields(memory: Database): Database {
+  const znodes = [...memory.tree].map(([path, znode]): [string, Znode] => {
+    const { data, acl, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner } =
+      znode
+    return [
+      path,
+      { data, acl, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner },
+    ]
+  })
+  return { ...memory, tree: new Map(znodes) }
+}
 
 function compareServers(world: ReplicasWorld): string | null {
   const [first, second] = world.servers.map(({ memory }) => [
@@ -69,8 +92,8 @@ function compareServers(world: ReplicasWorld): string | null {
     memory.orphans,
   ])
   if (isEqual(first, second)) return null
-  // Server 1 is upgraded first, so a field that only new servers have counts.
-  const difference = findDifference(world.servers[1]!.memory, world.servers[0]!.memory)
+  const [upgraded, later] = world.servers.map(({ memory }) => withoutPrivateFields(memory))
+  const difference = findDifference(later!, upgraded!)
   if (difference === null) return null
   const { subject, one = 'missing', other = 'missing' } = difference
   return `${subject} is ${other} on ${formatServer(world, 0)}, but ${one} on ${formatServer(world, 1)}`

@@ -28,6 +28,8 @@ export interface Served {
   readonly halted?: HaltedServer
   /** For a granted request: the errors of the unmixed ensembles that know it. */
   readonly unmixedErrs?: Readonly<Record<Version, number | undefined>>
+  /** For a refused request: whether both unmixed ensembles would grant it, after the same earlier writes. */
+  readonly isGrantedUnmixed?: boolean
 }
 
 export const isRead = (releases: Releases, { op }: Call['request']): boolean =>
@@ -60,7 +62,14 @@ export function serve(releases: Releases, world: ReplicasWorld, call: Call, rout
   const { tree } = world.servers[decider]!.memory
   const evaluation = evaluate(deciding, world, tree, call, authenticate(accepting, world, call))
   const err = findError(evaluation)
-  const served = { world, err, ...(err === ErrorCode.Ok && serveUnmixed(releases, world, call)) }
+  const served =
+    err === ErrorCode.Ok
+      ? { err, ...serveUnmixed(releases, world, call) }
+      : {
+          world,
+          err,
+          isGrantedUnmixed: isGrantedUnmixed(releases, world, call, world.servers[decider]!.version),
+        }
   if (isRead(releases, request)) return { ...served, world }
   const effects = findResults(world, tree, call, evaluation)
   if (err !== ErrorCode.Ok && effects.length === 0) return served
@@ -100,6 +109,18 @@ export function findError({ err, result }: Evaluation): number {
   const parts = result?.op === 'multi' || result?.op === 'multiRead' ? result.results : []
   for (const part of parts) if (part.op === 'error' && part.err !== ErrorCode.Ok) return part.err
   return err
+}
+
+/** The version that has refused the request is asked first, because it nearly always refuses again. */
+function isGrantedUnmixed(releases: Releases, world: ReplicasWorld, call: Call, refusing: Version): boolean {
+  return [refusing, refusing === 'old' ? ('new' as const) : ('old' as const)].every((version) => {
+    const [release, { memory, hasGrantedAll }] = [releases[version], world.unmixed[version]]
+    if (!hasGrantedAll || !knowsRequest(release, call.request)) return false
+    return (
+      findError(evaluate(release, world, memory.tree, call, authenticate(release, world, call))) ===
+      ErrorCode.Ok
+    )
+  })
 }
 
 function serveUnmixed(

@@ -31,6 +31,9 @@ const nouns: Readonly<Record<string, string>> = {
   silences: 'silent server',
   snapshots: 'snapshot',
   errors: 'disk error',
+  lapses: 'lost connection',
+  ends: 'ended session',
+  losses: 'lost response',
 }
 
 /** These only say how the states are explored. */

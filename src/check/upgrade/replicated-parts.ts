@@ -14,6 +14,7 @@ export const replicasOption = {
   bounds: {
     requests: { default: 2, about: 'successful writes' },
     fuzzy: { default: false, about: 'snapshots are taken during writes' },
+    repaired: { default: false, about: 'no restart happens at which old servers would fail in the same way' },
   },
   mixes: true,
   assumes: 'all servers get the same transactions in the same order, and failed writes are not logged',

@@ -46,6 +46,8 @@ export interface UnreachedTransitions {
   readonly unmixed?: string
   /** The number of changed transitions that no run reached, although their changes ran elsewhere. */
   readonly assumed: number
+  /** Those of them that a model of the check can take, at other bounds. */
+  readonly neverRan: readonly string[]
 }
 
 /** Compares the transitions of the two versions with those that new servers took in these runs. */
@@ -74,13 +76,17 @@ export function findUnreachedTransitions(
         }))
       return findUnreached(list(variant.from), list(variant), isExcluded)
     })
+  const assumed = unreached.flatMap(({ transition, isMixedElsewhere }) =>
+    isMixedElsewhere ? transition : [],
+  )
   const first = unreached.find(({ isMixedElsewhere }) => !isMixedElsewhere)?.transition
   return {
     ...(unshown && { unmixed: `no run of this check has ${unshown}; add samples that cause one` }),
     ...(first && {
       unmixed: `no mix of this check reaches the changed transition ${formatTransition(toCount(first))}`,
     }),
-    assumed: unreached.filter(({ isMixedElsewhere }) => isMixedElsewhere).length,
+    assumed: assumed.length,
+    neverRan: assumed.filter((each) => !isExcluded(each)).map((each) => formatTransition(toCount(each))),
   }
 }
 

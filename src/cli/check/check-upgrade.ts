@@ -145,7 +145,9 @@ export async function checkUpgrade(
   const onTree = replicas.map((request) => ({ request, isWalk: false }))
   const repaired = await findRepairedReplay(onTree, variant, find)
   const trials = [
-    ...onTree.filter((trial) => trial !== repaired?.trial),
+    ...onTree.map((trial) =>
+      trial === repaired?.trial ? { ...trial, request: withoutRepairedFailure(trial.request) } : trial,
+    ),
     ...(requests.length === 0 ? [] : planTrials(requests, models, variant, plan.upgrade!)),
   ]
   const broken = await find(trials, true)
@@ -194,7 +196,7 @@ export async function checkUpgrade(
     return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says, sentence } }
   }
 
-  const checked = await decide()
+  const decided = await decide()
   for (const { request, result } of everyMix.filter((each) => each !== decisive && !each.trial.isSmall))
     if (plan.json) await shown.show(request, result, {})
     else shown.add(request, result)
@@ -204,13 +206,14 @@ export async function checkUpgrade(
       : [],
   )
   const notJudged = [...new Set([...own, ...rulesOfOneOrder(variant)])]
-  const { assumed } = findUnreached()
+  const { assumed, neverRan } = findUnreached()
+  const checked = { ...decided, advice: withUntested(decided.advice, neverRan) }
   const assumes =
     [
       ...(assumed > 0 && namesOrder(checked.advice)
         ? [`changed transitions that no mix reaches (${assumed}) are as safe as the same change elsewhere`]
         : []),
-      ...(repaired ? ['no snapshot of a mix is taken during writes, since old servers alone fail then'] : []),
+      ...(repaired ? ['a mix may fail at a restart in the same way as old servers do on their own'] : []),
       ...(replicas.length > 0 ? [replicasOption.assumes] : []),
       ...(requests.length > 0 ? [aboutPackets] : []),
     ].join('; ') + ". Bytes and file formats aren't modelled"
@@ -219,7 +222,18 @@ export async function checkUpgrade(
   return checked
 }
 
-/** The run in which old servers alone fail to replay over a fuzzy snapshot, if new ones alone don't. Every mix would repeat that failure. */
+/** The same function has run in another state, but it may take another branch in these transitions. */
+function withUntested(advice: UpgradeAdvice, neverRan: readonly string[]): UpgradeAdvice {
+  if (neverRan.length === 0 || !namesOrder(advice)) return advice
+  const caveat = `no mix of this check took the changed ${neverRan.length === 1 ? 'transition' : 'transitions'} ${neverRan.join('; ')}`
+  return {
+    ...advice,
+    says: `${advice.says}; but ${caveat}`,
+    sentence: `${advice.sentence} This advice may be wrong, because ${caveat}.`,
+  }
+}
+
+/** The run in which old servers alone fail to replay over a fuzzy snapshot, if new ones alone don't. */
 async function findRepairedReplay(
   trials: readonly Trial[],
   { from }: Variant,
@@ -230,6 +244,11 @@ async function findRepairedReplay(
   const old = await find(fuzzy, 'old')
   return old?.result.verdict === 'violated' && (await find(fuzzy, 'new')) === undefined ? old : undefined
 }
+
+const withoutRepairedFailure = (request: ModelRequest): ModelRequest => ({
+  ...request,
+  bounds: { ...request.bounds, repaired: true },
+})
 
 /** A refusal violates nothing, but release notes must mention it. */
 function formatRefused(variant: Variant): string {

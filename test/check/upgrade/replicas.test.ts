@@ -3,10 +3,12 @@
 import test from 'ava'
 import { recoveryMachine } from '../../../spec/files/recovery-machine.js'
 import { findDifference } from '../../../spec/files/recovery-invariants.js'
+import { replicasInvariants } from '../../../spec/files/replicas/replicas-invariants.js'
 import { nextPlace, purge } from '../../../spec/files/replicas/replicas-world.js'
 import { authenticate, serve } from '../../../spec/files/replicas/serve-replicated.js'
 import { named } from '../../../spec/notation/named.js'
 import { provide, type Variant } from '../../../spec/variants/index.js'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import { Coverage } from '../../../src/check/coverage/coverage.js'
 import { check } from '../../../src/check/io/explore-space.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
@@ -61,6 +63,16 @@ const cases: readonly (readonly [keyof typeof changes, Rollout, RegExp, string?,
   ['quotasLackAcl', 'offline-purged', holds, '/a has a soft quota'],
   ['countsVersions', true, holds, empty, { requests: 2 }],
   ['countsVersions', 'new', /^SERVICE-25 version of \/a/, empty, { requests: 2, fuzzy: true }],
+  ['notesSize', true, holds],
+  ['repairsPzxid', 'old', /^SERVICE-25 pzxid/, empty, { requests: 2, fuzzy: true }],
+  ['repairsPzxid', true, holds, empty, { requests: 2, fuzzy: true, repaired: true }],
+  [
+    'repairsAndRefuses',
+    true,
+    /^BROADCAST-80 new server/,
+    empty,
+    { requests: 2, fuzzy: true, repaired: true },
+  ],
   ['keptField', true, holds],
   ['droppedField', true, /^SERVICE-25 version of \/a is 1 on new server 1, but 0/],
   ['undeclaredField', true, holds],
@@ -112,6 +124,23 @@ test("FILES-21: each write's transaction gives a follower the tree that the lead
     }
   }
   t.deepEqual([...types].sort(), ['CREATE', 'DELETE', 'SET_ACL', 'SET_DATA', 'UPDATE'])
+})
+
+test('SERVICE-25: a mix must not refuse a write that either version alone would grant', (t) => {
+  const releases = buildReleases(changes.spec, new Coverage())
+  const first = purge(new Workload(releases, changes.spec).setUp(empty, 'old'))
+  const request = { op: 'create', path: '/x', data: null, acl: openAcl, flags: 0 } as const
+  const create = (world: typeof first) =>
+    serve(releases, world, { session: 1n, request }, { server: 0, leader: 0 })
+  const findBroken = (world: typeof first) =>
+    replicasInvariants.flatMap(({ broken }) => broken({ ...create(world), op: 'create' }, world) ?? [])
+  const { world: created } = create(first)
+  t.deepEqual(findBroken(created), [])
+  // As if the unmixed ensembles had given their znode another name.
+  t.regex(
+    findBroken({ ...created, unmixed: first.unmixed }).join(),
+    /^create fails with NodeExists, but succeeds/,
+  )
 })
 
 test('a difference in the preparation of a scene does not count as mixed', (t) => {

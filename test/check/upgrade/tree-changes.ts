@@ -4,10 +4,19 @@ import type { RecoveryContext, RecoveryEvent } from '../../../spec/files/recover
 import { replayCreate, replaySetAcl, replaySetData, update } from '../../../spec/files/replay-model.js'
 import { named } from '../../../spec/notation/named.js'
 import { changed } from '../../../spec/tree/znode-map.js'
-import { chain, logAs, newRequest, provide, type Variant } from '../../../spec/variants/index.js'
+import {
+  bring,
+  chain,
+  logAs,
+  newRequest,
+  patch,
+  provide,
+  type Variant,
+} from '../../../spec/variants/index.js'
+import { variant as stalePzxid } from '../../../spec/variants/zookeeper-3125.js'
 import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
 
-const { does } = named<RecoveryContext, RecoveryEvent>()
+const { does, when } = named<RecoveryContext, RecoveryEvent>()
 
 const change = (parts: Partial<Variant>): Variant => ({
   id: 'change',
@@ -51,6 +60,8 @@ const readsField = provide({
 })
 const afterReader = (more: Partial<Variant>) =>
   ofReplay(chain(writesField, readsField), { from: ofReplay(readsField, more) })
+
+const canDelete = when<'DELETE'>(({ tree }, event) => tree.has(event.path) || 'isRepeatable' in event)
 
 export const changes = {
   spec: change({}),
@@ -121,6 +132,29 @@ export const changes = {
       },
     }),
   ),
+  notesSize: ofReplay(
+    provide({
+      actions: {
+        replaySetData: does<'SET_DATA'>((context, event) => {
+          const noted = { data: event.data, size: event.data?.length ?? 0 }
+          return update(replaySetData(context, event), event.path, noted)
+        }),
+      },
+    }),
+  ),
+  /** Old servers leave a stale pzxid after a fuzzy snapshot, and new ones don't. */
+  repairsPzxid: change({ from: stalePzxid }),
+  /** The same repair, by a version that can't replay an old server's deletion of a znode that is gone. */
+  repairsAndRefuses: change({
+    from: { ...stalePzxid, keeps: [] },
+    machines: {
+      recovery: chain(
+        logAs((each) => (each.type === 'DELETE' ? { ...each, isRepeatable: true } : each)),
+        bring({ guards: { canDelete } }),
+        patch({ states: { replaying: { on: { DELETE: { guard: 'canDelete' } } } } }),
+      ),
+    },
+  }),
   keptField: afterReader({ keeps: ['wide'] }),
   droppedField: afterReader({ keeps: [] }),
   undeclaredField: afterReader({}),

@@ -29,7 +29,10 @@ function findWithout(missed: RegExp, variant: Variant, never: readonly string[] 
 }
 
 test('a replaced action is mixed if it ran on the same event in another state', (t) => {
-  t.deepEqual(findWithout(/^broadcast PING/, version(replacing('answerPing'))), { assumed: 1 })
+  t.deepEqual(findWithout(/^broadcast PING/, version(replacing('answerPing'))), {
+    assumed: 1,
+    neverRan: ['follower broadcast: PING (BROADCAST-59)'],
+  })
 })
 
 test('a replaced action is not mixed by a run on another event', (t) => {
@@ -45,19 +48,19 @@ test('a rewritten or removed transition is not mixed by another state', (t) => {
   for (const PING of [{ actions: 'closeConnection' }, null]) {
     const variant = version(patch({ states: { broadcast: { on: { PING } } } }))
     t.regex(findWithout(/^broadcast PING/, variant).unmixed!, /broadcast: PING/)
-    t.deepEqual(findWithout(/awaitingUptodate/, variant), { assumed: 0 })
+    t.deepEqual(findWithout(/awaitingUptodate/, variant), { assumed: 0, neverRan: [] })
   }
 })
 
 test('a change is what differs from the old version', (t) => {
   const from = version(replacing('answerPing'))
-  t.deepEqual(findWithout(/PING/, { ...from, from }), { assumed: 0 })
+  t.deepEqual(findWithout(/PING/, { ...from, from }), { assumed: 0, neverRan: [] })
   t.regex(findWithout(/PING/, { ...version(), from }).unmixed!, /PING/)
 })
 
 test('a check with fixed members only assumes the transitions of a reconfiguration', (t) => {
   const [variant, never] = [version(replacing('flushLog')), ['RECONFIG', 'INFORMANDACTIVATE']]
-  t.deepEqual(findWithout(/INFORMANDACTIVATE|UPTODATE 2/, variant, never), { assumed: 2 })
+  t.deepEqual(findWithout(/INFORMANDACTIVATE|UPTODATE 2/, variant, never), { assumed: 2, neverRan: [] })
   t.regex(findWithout(/UPTODATE 2/, variant).unmixed!, /UPTODATE/)
   t.regex(findWithout(/GIVE_UP/, variant, never).unmixed!, /GIVE_UP/)
 })

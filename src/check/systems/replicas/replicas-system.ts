@@ -12,6 +12,7 @@ import {
 } from '../../../../spec/files/replicas/replicas-world.js'
 import { type Call, isRead, type Route, serve } from '../../../../spec/files/replicas/serve-replicated.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 import { Coverage } from '../../coverage/coverage.js'
 import type { ModelRequest } from '../../model/counterexample.js'
 import { withDefaults } from '../../model/model-options.js'
@@ -50,13 +51,15 @@ export function replicas(
   { upgrade = true, ...given }: ModelRequest['bounds'],
   variant?: Variant,
 ): Model<State, Action> {
-  const { requests, fuzzy } = withDefaults(replicasOption.bounds, given)
+  const { requests, fuzzy, repaired } = withDefaults(replicasOption.bounds, given)
   const rollout = parseRollout(upgrade)
   const firstVersion = rollout === 'new' ? 'new' : 'old'
   const coverage = new Coverage()
   const releases = buildReleases(variant, coverage)
   // One version alone prepares a scene, so a difference there has not been mixed, and must not count.
-  const workload = new Workload(buildReleases(variant, new Coverage()), variant)
+  const uncounted = buildReleases(variant, new Coverage())
+  const workload = new Workload(uncounted, variant)
+  const onlyOld = { old: uncounted.old, new: uncounted.old }
   const replaysScenes = !['old', 'new', 'offline-purged'].includes(String(rollout))
   const isNew = ({ request }: Call) => !knowsRequest(releases.old, request)
 
@@ -109,6 +112,16 @@ export function replicas(
     return after.broken.length > 0 ? after : { ...after, world: pack(purge(step.world), new Map()) }
   }
 
+  function restarted(state: State, action: Restart): State {
+    const after = advance(state, restart(releases, worldOf(state), action))
+    // The change repairs this failure, so only a different one tells something about the mix.
+    const isKnown =
+      repaired &&
+      after.broken.length > 0 &&
+      isSameValue(after.broken, advance(state, restart(onlyOld, worldOf(state), action)).broken)
+    return isKnown ? state : { ...after, purged: purgedAt(state, action) }
+  }
+
   function advance(state: State, step: ReplicasStep, before = worldOf(state)): State {
     const broken = replicasInvariants.flatMap(({ rule, name, broken }) => {
       const found = broken(step, before)
@@ -134,11 +147,7 @@ export function replicas(
     allActions: (state) => offer(state, false),
     next(state, action) {
       if (action.kind === 'setUp') return setUp(state, action.scene, action.isReplayed)
-      if (action.kind === 'restart')
-        return {
-          ...advance(state, restart(releases, worldOf(state), action)),
-          purged: purgedAt(state, action),
-        }
+      if (action.kind === 'restart') return restarted(state, action)
       const call = callsIn(state).get(action.call)!
       const served = serve(releases, worldOf(state), call, action)
       const isFinal =
