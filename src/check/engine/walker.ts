@@ -16,7 +16,7 @@ import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.j
 import { hashText } from '../values/fingerprint.js'
 import { Random } from '../../base/random/random.js'
 import { TupleTable } from '../values/int-tables.js'
-import { findTrap, isGoalOrExcused } from './find-trap.js'
+import { findTrap, isGoalOrExcused, isSmallFailover } from './find-trap.js'
 import { goalViolation } from './goal-reachability.js'
 import type { Move, Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
@@ -110,7 +110,16 @@ export class Walker {
       const ended = this.step(codes)
       if (this.violation !== null) return { start, codes, violation: this.violation }
       if (ended) break
-      if (this.isFaultChosen) beforeFaults.push({ row: this.space.current.slice(), steps: codes.length - 1 })
+      if (!this.isFaultChosen) continue
+      beforeFaults.push({ row: this.space.current.slice(), steps: codes.length - 1 })
+      const { space, chosen } = this
+      if (isSmallFailover(space, chosen) && findTrap(space, chosen) !== null)
+        return {
+          start,
+          codes,
+          violation: goalViolation(space.plain, space.decode(chosen)),
+          end: chosen.slice(),
+        }
     }
     if (this.space.plain.goal === undefined) return null
     // Only a fault leaves a trap, so a walk that entered one is still there at its next fault, or at its end.

@@ -167,6 +167,8 @@ export interface Goal<State, Action> {
   holds(state: State): boolean
   /** Why the bounds may prevent the goal; null if they don't. */
   excuse?(state: State): Exemption | null
+  /** Whether a state after a fault has no excuse, although most of its successors do. Random walks explore from such a state. */
+  isFailover?(state: State): boolean
   /**
    * Whether the goal holds and all requests that the bounds allow were served. Some state must be like that: a service
    * that refuses everything violates no invariant.

@@ -111,6 +111,8 @@ export interface Network<Local, Event, Message, World, Note, View> {
     lacks?(world: World, views: readonly View[]): string
     /** Why the bounds may prevent the goal; null if they don't. */
     excuse?(world: World, views: readonly View[]): Exemption | null
+    /** See `Goal.isFailover`. */
+    isFailover?(world: World, views: readonly View[]): boolean
     /** Whether the goal holds and all requests that the bounds allow were served. Some state must be like that. */
     isDone?(world: World, views: readonly View[]): boolean
   }

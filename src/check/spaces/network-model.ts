@@ -199,6 +199,9 @@ export function networkModel<Local, Event, Message, World, Note, View>(
                 goal.ofAll?.from(state) !== false,
                 goal.excuse?.(state.world, viewsOf(state)) ?? null,
               ),
+            ...(goal.isFailover && {
+              isFailover: (state: State) => goal.isFailover!(state.world, viewsOf(state)),
+            }),
             ...(lacks && { lacks: (state: State) => lacks(state.world, viewsOf(state)) }),
             ...(isDone && { isDone: (state: State) => isDone(state.world, viewsOf(state)) }),
             isFault: (action: Action, state: State) =>

@@ -72,6 +72,11 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
       action.type === 'establish' && world.left.epochs === 0 && hasOldVote(action.process, world, views)
     return isFree ? null : (costs[action.type] ?? null)
   }
+  const endures = (views: readonly ElectionView[]): boolean =>
+    isQuorumOfAll(
+      bounds.ensemble.quorums,
+      network.servers.filter((_, process) => isUp(views[process]!)).map(({ sid }) => sid),
+    )
   return {
     ...network,
     ...withinBudget(withinRounds, { crashes, lapses, epochs }, costOf),
@@ -79,11 +84,22 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
     isCutOff: (views: readonly ElectionView[]): boolean =>
       views.some(({ round }, process) => round >= rounds && network.hasCause(process, views)),
     /** Whether a quorum is up, so that the other servers may stay down. */
-    endures: (views: readonly ElectionView[]): boolean =>
-      isQuorumOfAll(
-        bounds.ensemble.quorums,
-        network.servers.filter((_, process) => isUp(views[process]!)).map(({ sid }) => sid),
-      ),
+    endures,
+    /** Whether a quiet quorum has lost its leader, and has a round left. As in the first election, that round is enough. */
+    isFailover({ channels }: BoundedElectionWorld, views: readonly ElectionView[]): boolean {
+      const leader = network.servers.findIndex(({ sid }) => sid === views.find(isUp)?.vote?.leader)
+      const isWaiting = (view: ElectionView, process: number): boolean =>
+        !isLooking(view) &&
+        view.vote?.leader === network.servers[leader]!.sid &&
+        view.round < rounds &&
+        channels.every((row) => row[process]!.length === 0)
+      return (
+        leader !== -1 &&
+        !isUp(views[leader]!) &&
+        views.every((view, process) => !isUp(view) || isWaiting(view, process)) &&
+        endures(views)
+      )
+    },
     /** Whether nothing has failed, and no server has adopted a vote. From there one round is enough, so the bounds excuse nothing. */
     isFresh: ({ left }: BoundedElectionWorld, views: readonly ElectionView[]): boolean =>
       left.crashes === crashes &&

@@ -128,8 +128,11 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
       holds: (world, views) => network.isSettled(world, views),
       endures: (_, views) => network.endures(views),
       // The first server to settle in the last round is cut off until others follow, so nearly every state leads to an excuse.
-      excuse: (world, views) =>
-        network.isCutOff(views) ? 'no round' : network.isFresh(world, views) ? null : 'last try',
+      excuse(world, views) {
+        if (network.isCutOff(views)) return 'no round'
+        return network.isFresh(world, views) || network.isFailover(world, views) ? null : 'last try'
+      },
+      isFailover: (world, views) => network.isFailover(world, views),
     },
     mayEnd: () => true,
     tell(process, _, event, step) {

@@ -5,8 +5,10 @@ import * as follower from '../../../spec/broadcast/follower-actions.js'
 import * as leader from '../../../spec/broadcast/leader-actions.js'
 import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
-import { updateEpoch } from '../../../spec/election/election-actions.js'
+import { beginRound, tellAll, updateEpoch } from '../../../spec/election/election-actions.js'
 import type { ElectionContext, ElectionEvent } from '../../../spec/election/election-types.js'
+import { newWorld, type World } from '../../../spec/ensemble/ensemble-world.js'
+import { livenessOf } from '../../../spec/ensemble/liveness.js'
 import { named } from '../../../spec/notation/named.js'
 import { patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -180,6 +182,36 @@ const appliesPending: Pick<Variant, 'goals'> = {
 
 test('a goal is not excused by a step that leaves its from', async (t) => {
   t.is(await findViolation('ensemble', once, { ...forgetsCommits, ...appliesPending }), 'MINE-1, last try')
+})
+
+async function walkFor(model: string, bounds: Bounds, walks: number, variant?: Variant) {
+  const options = { request: requestOf(model), seed: 1, walks, depth: 200 }
+  return (await walk(spaceOf(model, bounds, variant), options)).violations.map(
+    ({ counterexample }) => counterexample.violation.rule,
+  )
+}
+
+test('ELECTION-87: running out of rounds does not excuse a failover that elects the dead leader again', async (t) => {
+  const keepingVote = elects.does<'START' | 'LOOK'>((context, event) => {
+    const begun = { ...context, ...beginRound(context, event) }
+    const voting = { ...begun, vote: context.vote ?? begun.vote }
+    return { ...voting, ...tellAll(voting) }
+  })
+  const machines = { election: provide({ actions: { beginRound: keepingVote } }) }
+  const variant = { id: 'loyal', title: 'a server keeps its vote', forbidden: [], bounds: {}, machines }
+  const bounds = { rounds: 2, crashes: 1 }
+  t.deepEqual(await walkFor('election', bounds, 100, variant), ['ELECTION-87'])
+  t.deepEqual(await walkFor('election', bounds, 100), [])
+})
+
+test('BROADCAST-85: only a server that is cut off from a settled quorum need not join it', (t) => {
+  const [ensemble, world] = [{ participants: [1, 2, 3], observers: [] }, newWorld([])]
+  const serving = { leader: 1, isServing: true, isBehind: false, served: 0, acceptedEpoch: 1 }
+  const looking = { ...serving, life: 'looking', leader: 0, isServing: false }
+  const views = [{ ...serving, life: 'leading' }, { ...serving, life: 'following' }, looking] as never
+  const holds = (joinsByElection: boolean, cut: World['cut']) =>
+    livenessOf(ensemble as never, joinsByElection).holds({ ...world, cut }, views)
+  t.deepEqual([holds(true, [[2, 3]]), holds(true, []), holds(false, [[2, 3]])], [true, false, false])
 })
 
 test('each excuse is named if a state needs it, and only then', async (t) => {
