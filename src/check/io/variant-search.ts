@@ -9,31 +9,23 @@
  * | `widen` | takes many walks and explores the first states, first where the variant differs and then everywhere |
  * | `exhaust` | explores all states of the small corners, whatever the walks saw |
  *
- * A departure that is known from the start is followed before anything else. The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
+ * A departure that is known from the start is followed before anything else. Otherwise, the order follows the costs at which
+ * the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
 import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
-import { isExercised } from '../coverage/untested-parts.js'
 import { type Corner, cornersAround } from '../larger-bounds/corners.js'
-import {
-  boundsToWalk,
-  featuresToAdd,
-  testsMoreThan,
-  byDemand,
-  hasUnexercisedPart,
-  shareOfChange,
-} from '../larger-bounds/demanded-bounds.js'
-import {
-  type Bounds,
-  boundsAbove,
-  flagsBeyond,
-  keyOfBounds,
-  raiseToDefaults,
-} from '../larger-bounds/raise-bounds.js'
-import { adoptBounds, continueFrom, followsLeads, leadStates, listFailovers } from '../larger-bounds/leads.js'
+import { boundsToWalk, testsMoreThan } from '../larger-bounds/demanded-bounds.js'
+import { type Bounds, flagsBeyond, raiseToDefaults } from '../larger-bounds/raise-bounds.js'
 import type { LargerBoundsResult, Difference } from '../larger-bounds/reached-bounds.js'
-import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import { combinationsAround, findLargest, smallStates } from '../larger-bounds/small-corners.js'
 import type { Engine } from './engine.js'
+import {
+  featuresInFailover,
+  likeKnownBugs,
+  nearDeparture,
+  nearDifference,
+  withEachFeature,
+} from './lead-probes.js'
 import {
   fewWalks,
   firstWalks,
@@ -42,36 +34,13 @@ import {
   oneThread,
   type Probe,
   probeOf,
-  Prober,
   summarize,
 } from './prober.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
-import { usualDepth } from './walk-space.js'
+import { type SearchOptions, SearchState, serversIn, type Task } from './search-state.js'
 
 export const stages = ['sample', 'follow', 'widen', 'exhaust'] as const
 export type Stage = (typeof stages)[number]
-
-export interface SearchOptions {
-  /** With more than one, two probes run at once; the result is the same. */
-  readonly workers: number
-  readonly signal: AbortSignal
-  /** Only a few walks and the small corners, since another model's search tests the same change. */
-  readonly isBrief?: boolean
-  /** Also walks the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
-  readonly isThorough?: boolean
-  /** What the other models' runs have exercised. */
-  readonly elsewhere?: readonly CoverageSummary[]
-  /** Called with what is searched now, and the share of the stage that is done. */
-  readonly onProbe?: (doing: string, share?: number) => void
-}
-
-/** A probe that is still to be taken. */
-interface Task {
-  readonly place: string
-  /** Tells the probes of one place apart. */
-  readonly method: string
-  run(stop: AbortSignal): Promise<readonly Probe[]>
-}
 
 /** Plans probes from the results of the earlier ones. */
 type Batch = () => readonly Task[] | Promise<readonly Task[]>
@@ -98,34 +67,8 @@ export async function searchBeyond(
   return search.finish()
 }
 
-export class VariantSearch {
-  private readonly probes: Probe[] = []
+export class VariantSearch extends SearchState {
   private readonly taken = new Set<string>()
-  private readonly budget: SearchBudget
-  private readonly prober: Prober
-  private readonly corners: readonly Corner[]
-  private readonly next: readonly Bounds[]
-  /** The bounds with one more feature, if a part of the change is not exercised. */
-  private readonly features: readonly Bounds[]
-  /** The smallest bounds that exercise a variant whose own bounds don't. */
-  private nearest: Probe | undefined
-  /** Bounds at which the variant leaves the proof. The next stage begins there. */
-  departure: Bounds | undefined
-
-  constructor(
-    private readonly engine: Engine,
-    private readonly run: CompleteRun,
-    private readonly options: SearchOptions,
-  ) {
-    const { request, model, result } = run
-    // A variant's own goal may need the writes or servers that these corners leave out. It gets small ones.
-    this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
-    this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
-    const isUntested = hasUnexercisedPart(result.covered, this.reliedOn)
-    this.features = isUntested && this.corners.length > 0 ? featuresToAdd(request.bounds, model) : []
-    this.budget = budgetFor(model.name, result, this.next.length)
-    this.prober = new Prober(engine, request, model, options.signal, this.budget)
-  }
 
   /** The transitions that all probes together have taken. */
   get covered(): CoverageSummary {
@@ -149,17 +92,17 @@ export class VariantSearch {
   private batches(stage: Stage): readonly Batch[] {
     return {
       sample: [
-        () => this.nearDeparture(),
+        () => nearDeparture(this),
         () => this.firstLook(),
         () => this.walk(this.differingCorners(), firstWalks),
       ],
       follow: [
-        () => this.nearDeparture(),
-        () => this.withEachFeature(),
+        () => nearDeparture(this),
+        () => withEachFeature(this),
         () => this.aroundFeatures(),
-        () => this.featuresInFailover(),
-        () => this.nearDifference(),
-        () => this.likeKnownBugs(),
+        () => featuresInFailover(this),
+        () => nearDifference(this),
+        () => likeKnownBugs(this),
       ],
       widen: [
         () => this.whereItDiffers(),
@@ -207,7 +150,9 @@ export class VariantSearch {
     try {
       for (let at = 0; at < started.length && !this.hasViolation; at++) {
         onProbe(`at ${tasks[at]!.place}`, at / tasks.length)
-        this.probes.push(...(await started[at]!))
+        const probes = await started[at]!
+        this.probes.push(...probes)
+        if (tasks[at]!.isLead) for (const probe of probes) this.ofLeads.add(probe)
       }
     } finally {
       stop.abort()
@@ -263,17 +208,6 @@ export class VariantSearch {
     return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
   }
 
-  /** The probe that is closest to the variant's own bounds, among those that exercise it. */
-  private findDifference(): Probe | undefined {
-    const differing = this.probes.filter(isDifferent)
-    return differing.find((each) => this.isNext(each) && each.states <= smallStates) ?? differing[0]
-  }
-
-  /** A variant's own goal has no corners, and gets no other large runs either. */
-  private get isUnexercised(): boolean {
-    return this.run.result.verdict === 'not exercised' && this.corners.length > 0
-  }
-
   private differingCorners(): readonly Bounds[] {
     return this.rankCorners().flatMap(({ bounds }) => (this.differs(bounds) ? [bounds] : []))
   }
@@ -310,62 +244,6 @@ export class VariantSearch {
         ...corners.map(({ bounds }) => this.guidedWalk(bounds, guidedSteps.short)),
       ]
     })
-  }
-
-  /** Several features may exercise a change, such as partitions and disk errors, while only one of them makes it fail. */
-  private withEachFeature(): readonly Task[] {
-    const { model } = this.run
-    if (!this.isUnexercised || !followsLeads(model)) return []
-    return this.features
-      .filter((bounds) => this.probesAt(bounds).some(isDifferent))
-      .map((feature) => continueFrom(feature, model)[0]!)
-      .filter((bounds) => serversIn(bounds) < maxServers)
-      .map((bounds) => this.states(bounds, leadStates.withFeature))
-  }
-
-  /** Some changes differ from the spec only if a feature and a failover come together. */
-  private featuresInFailover(): readonly Task[] {
-    const { request, model } = this.run
-    const failover = listFailovers(request.bounds, model).at(-1)
-    if (!this.isUnexercised || failover === undefined || this.probes.some(isDifferent)) return []
-    return this.walk(featuresToAdd(continueFrom(failover, model)[0]!, model), firstWalks)
-  }
-
-  private nearDeparture(): readonly Task[] {
-    const { departure, run } = this
-    return departure
-      ? this.longRuns(continueFrom(departure, run.model), leadStates.near, 'its departure')
-      : []
-  }
-
-  /** Moves a variant that its own bounds don't exercise to the smallest bounds that do, and continues from there. */
-  private async nearDifference(): Promise<readonly Task[]> {
-    const { model } = this.run
-    const found = this.isUnexercised && followsLeads(model) && !this.departure && this.findDifference()
-    if (!found) return []
-    this.nearest = await this.prober.nearestDifference(found)
-    if (isBroken(this.nearest)) this.probes.push(this.nearest)
-    return this.longRuns(continueFrom(this.nearest.bounds, model), leadStates.near, 'its first difference')
-  }
-
-  private async likeKnownBugs(): Promise<readonly Task[]> {
-    const { request, model, result } = this.run
-    if (model.name !== 'ensemble' || !(this.departure || this.isUnexercised)) return []
-    // Loaded on demand, because it imports every known bug.
-    const { findBoundsOfRelatedBugs } = await import('../variants/related-bugs.js')
-    const lead = this.departure ?? this.nearest?.bounds ?? request.bounds
-    const all = adoptBounds(findBoundsOfRelatedBugs(result.covered), lead, model)
-    return this.longRuns(all, leadStates.ofBug, 'related bugs')
-  }
-
-  /** Long runs take turns, because two of them might not fit into memory. */
-  private longRuns(all: readonly Bounds[], states: number, lead: string): readonly Task[] {
-    const feasible = all.filter((bounds) => serversIn(bounds) < maxServers)
-    const onBegin = (bounds: Bounds) =>
-      this.options.onProbe?.(`following ${lead}, at ${this.placeOf(bounds)}`)
-    const run = (stop: AbortSignal) =>
-      this.prober.exploreInTurn(feasible, this.probes, { states, stop, onBegin })
-    return [{ place: `the bounds of ${lead}`, method: 'states', run }]
   }
 
   private whereItDiffers(): readonly Task[] {
@@ -446,26 +324,6 @@ export class VariantSearch {
     ]
   }
 
-  private walk(places: readonly Bounds[], walks: number): readonly Task[] {
-    return places.map((bounds) => ({
-      place: this.placeOf(bounds),
-      method: `${walks} walks`,
-      run: (stop) => this.prober.walk([bounds], walks, { stop }),
-    }))
-  }
-
-  private guidedWalk(bounds: Bounds, steps: number): Task {
-    const run = (stop: AbortSignal) => this.prober.walk([bounds], steps / usualDepth, { stop, guided: true })
-    return { place: this.placeOf(bounds), method: `${steps} guided steps`, run }
-  }
-
-  private states(bounds: Bounds, states?: number): Task {
-    const run = async (stop: AbortSignal) => [
-      await this.prober.explore(bounds, { stop, ...(states && { states }) }),
-    ]
-    return { place: this.placeOf(bounds), method: 'states', run }
-  }
-
   private async exploreNext(stop: AbortSignal): Promise<readonly Probe[]> {
     const { engine, run } = this
     const probes: Probe[] = []
@@ -481,72 +339,9 @@ export class VariantSearch {
     }
     return probes
   }
-
-  /** Corners where the variant differs come first, then those with its own number of servers, since larger ensembles are slow. */
-  private rankCorners(): readonly Corner[] {
-    const hasOwnSize = (bounds: Bounds) => bounds['servers'] === this.run.request.bounds['servers']
-    const rank = ({ bounds }: Corner) => 2 * Number(this.differs(bounds)) + Number(hasOwnSize(bounds))
-    return this.corners.toSorted((a, b) => rank(b) - rank(a))
-  }
-
-  /** The bounds with one of them raised, in the order in which they test the variant. */
-  private rankNext(): readonly Bounds[] {
-    const { request, model, result } = this.run
-    const shareAt = (bounds: Bounds) =>
-      shareOfChange(this.probesAt(bounds)[0]?.covered ?? { transitions: [] })
-    const byShare = boundsAbove(request.bounds, model).toSorted(
-      (a, b) => shareAt(b.bounds) - shareAt(a.bounds),
-    )
-    const ranked = byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
-    const { only = '' } = this.budget
-    const isFirst = (bounds: Bounds) => Number(bounds[only] !== request.bounds[only])
-    return ranked.toSorted((a, b) => isFirst(b) - isFirst(a))
-  }
-
-  /**
-   * Whether the variant behaves unlike the spec at these bounds. True also if unknown: the walks failed, or no machine is
-   * changed.
-   */
-  private differs(bounds: Bounds): boolean {
-    return coveredByAll(this.probesAt(bounds).map(({ covered }) => covered)).exercised !== false
-  }
-
-  private hasUnexercisedPart(): boolean {
-    const own = coveredByAll([this.run.result, ...this.probes].map(({ covered }) => covered))
-    return hasUnexercisedPart(own, this.options.elsewhere ?? [])
-  }
-
-  /** A full search relies on no other model: the same transition may differ there for another reason. */
-  private get reliedOn(): readonly CoverageSummary[] {
-    return this.options.isBrief ? (this.options.elsewhere ?? []) : []
-  }
-
-  private get everywhere(): readonly Bounds[] {
-    return [...this.corners.map(({ bounds }) => bounds), ...this.next]
-  }
-
-  private isNext({ bounds, isSmall }: Probe): boolean {
-    return !isSmall && !this.isCorner(bounds)
-  }
-
-  private isCorner(bounds: Bounds): boolean {
-    return this.corners.some((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
-  }
-
-  private probesAt(bounds: Bounds): readonly Probe[] {
-    return this.probes.filter((each) => keyOfBounds(each.bounds) === keyOfBounds(bounds))
-  }
-
-  private placeOf(bounds: Bounds): string {
-    return `${this.isCorner(bounds) ? 'the corner ' : ''}${flagsBeyond(bounds, this.run.request.bounds)}`
-  }
 }
-
-const isDifferent = ({ covered }: Probe): boolean => covered.exercised === true && isExercised(covered)
 
 const keyOf = ({ place, method }: Task): string => `${method} at ${place}`
 
 const differsByOneFlag = (bounds: Bounds, from: Bounds): boolean =>
   flagsBeyond(bounds, from).split('--').length === 2
-
-const serversIn = ({ servers = 0 }: Bounds): number => Number(servers)

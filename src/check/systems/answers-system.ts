@@ -24,7 +24,7 @@ import { type LagEvent, withLaggingLearner } from './lagging-learner.js'
 import { atRest } from './reconfiguration/at-rest.js'
 import { variedQuorums } from './varied-quorums.js'
 
-/** The model's size limits. `systems-table.ts` has their help texts. */
+/** The model's size limits. `ensemble-options.ts` has their help texts. */
 export const defaultAnswersBounds = {
   servers: 2,
   observers: 0,

@@ -24,7 +24,7 @@ import { renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
 
-/** The model's size limits, which `systems-table.ts` describes. Sids run through voters, joiners, `promoted` and `observers`. */
+/** The model's size limits, which `ensemble-options.ts` describes. Sids run through voters, joiners, `promoted` and `observers`. */
 export const defaultReconfigurationBounds = {
   /** Voters at first. */
   servers: 2,

@@ -24,7 +24,7 @@ import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
 import { variedQuorums } from '../varied-quorums.js'
 
-/** The model's size limits. `systems-table.ts` has their help texts. */
+/** The model's size limits. `ensemble-options.ts` has their help texts. */
 export const defaultRestorationBounds = {
   servers: 3,
   observers: 0,
