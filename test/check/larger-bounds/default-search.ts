@@ -60,7 +60,8 @@ export function testViolation(declare: SerialFn, each: Case): void {
     t.regex(report, /: violated\n/)
     // An observer is a third learner too, and the search adds one before it tries any corner.
     if (each.change.includes('two buffers')) t.is(flags, '--observers 1')
-    else {
+    // Other violations may be found near a departure from the proof, before the search reaches any corner.
+    if (each.change.includes('every five servers')) {
       t.regex(text, /\n {2}corners {6}servers {2}epochs {2}transactions {2}crashes {2}explored\n/)
       t.regex(report, /\n\| servers \| epochs \|/)
     }
