@@ -23,7 +23,7 @@ test.serial(
   async (t) => {
     const { code, text, all } = await check(t, 'sync-at-once')
     t.is(code, 1)
-    t.regex(all(), /^provisional: no violation within the bounds of answers, [^]*\nviolated: answers/m)
+    t.regex(all(), /^provisional: no violation within the bounds of ensemble;[^]*\nviolated: answers/m)
     t.notRegex(text(), /provisional/)
     const [, rule, flags] = lastLines.exec(text()) ?? []
     t.deepEqual([rule, flags], ['SERVICE-33', '--model answers --clients 2'])
