@@ -27,6 +27,6 @@ for (const words of [
         ...only,
       )
       t.is(code, 0, text)
-      t.regex(text, /: conformant. 1 case passed/)
+      t.regex(text, /: passed. 1 case passed/)
     })
 }

@@ -28,17 +28,21 @@ export interface Faults {
   readonly drops?: (frame: Buffer, op: Operation | 'connect' | 'notification') => boolean
   /** After this many requests it sends nothing more to anybody, not even to handshakes. */
   readonly silentAfter?: number
-  /** Replies to these are delayed by these milliseconds, and others can overtake them. */
-  readonly late?: Partial<Record<Operation, number>>
+  /** Replies to these, or notifications, are delayed by these milliseconds, and others can overtake them. */
+  readonly late?: Partial<Record<Operation | 'notification', number>>
+  /** It closes each connection this many milliseconds later than it should. */
+  readonly closeDelay?: number
   /** These reads are answered, but don't renew their session, as if a follower never reported them. They set no watch. */
   readonly unreported?: readonly Operation[]
   /** It crashes on this request. */
   readonly endsAt?: (op: Operation, record: Buffer) => boolean
+  /** A supervisor restarts it at once after a crash, so clients only lose their connections. */
+  readonly isSupervised?: boolean
   /** Keys of zoo.cfg. */
   readonly config?: Readonly<Record<string, string | number | boolean>>
 }
 
-interface FaultyServer {
+export interface FaultyServer {
   readonly port: number
   /** Whether it has ended by itself. */
   readonly hasEnded: () => boolean
@@ -80,8 +84,9 @@ const hasStat = new Set<string>([
   ...['getChildren2', 'create2', 'createContainer', 'createTTL'],
 ])
 
-export async function startFaultyServer(faults: Faults = {}): Promise<FaultyServer> {
-  const behind = await startServer({ config: { maxClientCnxns: 0, ...faults.config } })
+/** @param start starts the server behind it, which may be a mutant */
+export async function startFaultyServer(faults: Faults = {}, start = startServer): Promise<FaultyServer> {
+  const behind = await start({ config: { maxClientCnxns: 0, ...faults.config } })
   const server = new Faulty(behind, faults)
   await server.listen(0)
   return server
@@ -149,7 +154,7 @@ class Faulty implements FaultyServer {
           const op =
             hello !== undefined && frame.length >= 8 ? requestNames.get(frame.readInt32BE(4)) : undefined
           hello ??= frame
-          if (op !== undefined && this.faults.endsAt?.(op, frame.subarray(8)) === true) return this.drop()
+          if (op !== undefined && this.faults.endsAt?.(op, frame.subarray(8)) === true) return this.crash()
           if (op !== undefined && !this.has(op)) return this.refuse(client, frame.readInt32BE(0))
           if (op !== undefined && this.faults.unreported?.includes(op) === true)
             return void (aside ??= this.openAside(client, hello)).write(framed(frame))
@@ -171,7 +176,7 @@ class Faulty implements FaultyServer {
           if (isReply(op)) this.answered++
           if (this.faults.drops?.(frame, op) === true) return
           const said = framed(this.faults.alter?.(frame, op) ?? frame)
-          const delay = isReply(op) ? this.faults.late?.[op as Operation] : undefined
+          const delay = op === 'connect' ? undefined : this.faults.late?.[op]
           if (delay === undefined) client.write(said)
           else setTimeout(() => client.write(said), delay)
         },
@@ -179,13 +184,20 @@ class Faulty implements FaultyServer {
         shorterThanWords,
       ),
     )
-    behind.on('close', () => !this.isSilent && client.end())
+    const end = () => !this.isSilent && client.end()
+    const { closeDelay } = this.faults
+    behind.on('close', () => (closeDelay === undefined ? end() : setTimeout(end, closeDelay).unref()))
     client.on('close', () => {
       this.clients.delete(client)
       behind.destroy()
       aside?.destroy()
     })
     for (const socket of [client, behind]) socket.on('error', () => socket.destroy())
+  }
+
+  private crash(): void {
+    if (this.faults.isSupervised !== true) return this.drop()
+    for (const client of this.clients) resetSocket(client)
   }
 
   /** Opens a second session, whose replies go to the client. */

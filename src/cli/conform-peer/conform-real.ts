@@ -79,7 +79,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
     ...validating,
   })
   const isWritten = writeReportFiles(report, flags, output)
-  if (!flags.json) output.write(formatSummary(report, output.look))
+  if (!flags.json) output.write(formatSummary(report, output.look, flags.details))
   return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 

@@ -1,8 +1,8 @@
 /** Reads `--baseline FILE`: the JSON reports of earlier runs. */
 import { readFileSync } from 'node:fs'
 import { decodeText } from '../../base/text/decode-text.js'
-import { Baseline, type EarlierRun } from '../../conform/suite/report/baseline.js'
-import { parseEarlierRun, UnusableBaseline } from '../../conform/suite/report/earlier-run.js'
+import { Baseline } from '../../conform/suite/report/baseline.js'
+import { type EarlierRun, parseEarlierRun, UnusableBaseline } from '../../conform/suite/report/earlier-run.js'
 import type { Suite } from '../../conform/suite/result.js'
 import { UsageError } from '../usage.js'
 

@@ -32,7 +32,7 @@ const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-r
 
 export const syntax = defineSyntax({
   usage:
-    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--repeat N] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
 The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
 Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
@@ -79,6 +79,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       max: 9999,
     }),
     seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
+    repeat: flag.whole(
+      'N',
+      'run the cases N times, to record a baseline that accepts the failures that come and go',
+      { max: 100, default: 1 },
+    ),
     compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
     'reply-timeout': flag.formerly(
       'patience',
@@ -121,6 +126,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     },
     { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
     { flag: 'quick', excludes: ['all', 'case', 'minutes'] },
+    { flag: 'repeat', excludes: ['all', 'compare', 'minutes'] },
     { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
     {

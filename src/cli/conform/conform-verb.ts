@@ -103,7 +103,7 @@ async function report(
 ): Promise<number> {
   const { addresses, waivers, flags, options } = parsed
   const began = performance.now()
-  const { target, behaviours, results, outages, isPartial } = await withProgress(
+  const { target, behaviours, results, outages, repeats, isPartial } = await withProgress(
     parsed,
     baseline,
     output,
@@ -129,6 +129,7 @@ async function report(
       isOfEssential: flags.class !== undefined,
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
+      repeats,
       variant,
       behaviours: { [suite]: behaviours },
       results,
@@ -189,7 +190,9 @@ function withProgress<T>(
   const printFailure = failurePrinter(output, flags, { suite: suiteOf(parsed), waivers, baseline })
   let [done, programs] = [0, 0]
   const count = () =>
-    programs === 0 ? `${done} of ${cases.length} cases played` : `${programs} random programs played`
+    programs === 0
+      ? `${done} of ${cases.length * flags.repeat} cases played`
+      : `${programs} random programs played`
   const ended = (result: Result) => {
     printFailure(result)
     if (cases.includes(result.case)) done++

@@ -5,10 +5,12 @@ import { StartupExitError, UnusableTarget } from '../../conform/io/unusable-targ
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/oracle/clauses.js'
-import { outagesAmong } from '../../conform/suite/outage-results.js'
+import { isCrash } from '../../conform/suite/oracle/deviation.js'
+import { findUnblamedOutages } from '../../conform/suite/outage-results.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import { findingsOf, type Result } from '../../conform/suite/result.js'
+import { type Part, runInParts } from '../../conform/suite/run-in-parts.js'
 import { runSuite } from '../../conform/suite/run-suite.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
 import { tripleRounds } from '../../conform/suite/combinations/combination-cases.js'
@@ -90,7 +92,7 @@ export interface Listeners {
   readonly programEnded?: (programs: number) => void
 }
 
-type Outcome = Pick<Run, 'target' | 'results'> & {
+type Outcome = Pick<Run, 'target' | 'results' | 'repeats'> & {
   readonly behaviours: Behaviours
   readonly outages: readonly Outage[]
   readonly isPartial: boolean
@@ -113,10 +115,34 @@ export async function runOnTarget(
   /** The results of `--minutes`. */
   const further: Result[] = []
   try {
-    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
+    const { baseline, suite = 'server' } = validating
+    // A run that may become a baseline repeats the races, so that it has the failures which a later run meets by chance.
+    const isRecording = baseline === undefined && (parsed.flags.quick || parsed.flags.repeat > 1)
+    const raceRounds = isRecording ? 10 : 1
+    const runPart = ({ cases: own, untried = [], isFatal }: Part) => {
+      const without = [...(options.without ?? []), ...untried]
+      return runSuite(
+        addresses,
+        own,
+        { ...options, without, raceRounds, ...(isFatal && { atOnce: 1 }), ended },
+        spares,
+      )
+    }
+    const parts = baseline?.planParts(cases, suite) ?? [{ cases }]
+    const { target, faults, results, hasProbed, repeats } = await runInParts(
+      cases,
+      parts,
+      parsed.flags.repeat,
+      runPart,
+    )
     const { minSessionTimeout, maxSessionTimeout } = target.settings
-    const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
-    known = { target: found, behaviours: behavioursOf(target), outages, results: [...faults, ...results] }
+    known = {
+      target: { minSessionTimeout, maxSessionTimeout, missing: [...target.missing], hasProbed },
+      behaviours: behavioursOf(target),
+      outages,
+      results: [...faults, ...results],
+      repeats: parsed.flags.repeat > 1 ? repeats : undefined,
+    }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const failures = known.results.filter(({ outcome }) => outcome === 'broken')
     const isKnown = (program: Result) => {
@@ -139,6 +165,7 @@ export async function runOnTarget(
       isKnown,
       ended: programEnded,
     }
+    const earlierOutages = outages.length
     await visitTarget(addresses, options, async (visit) => {
       further.push(await runRandomPrograms(visit, programs))
       if (!hasCombinations) return
@@ -153,7 +180,14 @@ export async function runOnTarget(
         },
       })
     })
-    return { ...known, results: [...known.results, ...further, ...outagesAmong(further)], isPartial: false }
+    // A program that fails in a known way leaves no result that could be blamed for its outage.
+    const hasCrash = [...failures, ...further].some(({ deviation }) => deviation && isCrash(deviation))
+    const unblamed = findUnblamedOutages(
+      further,
+      hasCrash ? [] : outages.slice(earlierOutages),
+      addresses.length > 1,
+    )
+    return { ...known, results: [...known.results, ...further, ...unblamed], isPartial: false }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error
     return { ...known, results: [...known.results, ...further, ...error.results], isPartial: true }

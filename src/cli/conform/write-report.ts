@@ -2,10 +2,12 @@
 import { hidesEssential, markOtherClasses } from '../../conform/suite/essential-run.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { findStatuses } from '../../conform/suite/report/case-counts.js'
+import { findHiddenRules } from '../../conform/suite/report/changes.js'
 import { scoreClasses } from '../../conform/suite/report/class-scores.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
+import { adviseNextRun } from '../../conform/suite/report/lost-server.js'
 import { findMissingFeatures } from '../../conform/suite/report/missing-features.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
@@ -35,7 +37,7 @@ export const reportFlags = {
     'FILE',
     'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
   ),
-  details: flag.toggle('show waived, known and related failures in full'),
+  details: flag.toggle('show every problem in full, waived and known ones too, and what was not tested'),
   json: flag.toggle('print the report as JSON'),
   junit: flag.outputFile('also write the report as JUnit XML'),
   tap: flag.outputFile('also write it as TAP'),
@@ -60,6 +62,7 @@ export interface Run extends Pick<
   | 'seconds'
   | 'isPartial'
   | 'outages'
+  | 'repeats'
 > {
   /** The suite of all results; undefined if each names its own. */
   readonly suite?: Suite
@@ -91,7 +94,11 @@ export function compared(
 export function validateRun(run: Run): Report {
   const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
   const cases = compared(run)
-  const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
+  const gone = baseline?.findGone(cases) ?? []
+  const results = [
+    ...cases,
+    ...(baseline?.compareBehaviours(behaviours ?? {}, waivers, gone.length > 0) ?? []),
+  ]
   const isIncomplete =
     isPartial ||
     (variant !== undefined && isUnexercised(variant)) ||
@@ -120,11 +127,12 @@ export function validateRun(run: Run): Report {
     outages: run.outages,
     notTested: findNotTested(cases),
     pairs: countPairs(cases),
-    ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
+    repeats: run.repeats,
+    ...(baseline && { absent: baseline.countAbsent(results), gone, intermittent: baseline.intermittent }),
     ...(results.some(({ deviation }) => deviation) && { findings: readFindings() }),
   }
   const counted = { ...report, statuses: findStatuses(report) }
-  return { ...counted, classes: scoreClasses(counted) }
+  return { ...counted, classes: scoreClasses(counted), ...(baseline && { hidden: findHiddenRules(counted) }) }
 }
 
 /** @returns whether all were written */
@@ -146,6 +154,7 @@ export function printReport(run: Run, flags: ReportFlags, output: Output): numbe
   const isWritten = writeReportFiles(report, flags, output)
   if (flags.json) output.write(jsonReport(withholdDetails(report)))
   else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))
+  for (const line of flags.json ? adviseNextRun(report) : []) output.aside.write(`${line}\n`)
   return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 

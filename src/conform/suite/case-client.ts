@@ -164,7 +164,9 @@ export class CaseClient {
 
   /** After a stall of the suite, a request of the case can come before the next ping. */
   private noteLateness(): void {
-    this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
+    // A refused client has no session that could expire.
+    const { timeOut = 0 } = this.client.response ?? {}
+    this.wasLate ||= timeOut > 0 && this.silence > timeOut / 2
   }
 
   /** Sends a request that is not part of the case and doesn't count for the session's timeout. Undefined if no reply comes. */

@@ -17,6 +17,7 @@ import { type Deviation, DeviationError, deviationOf } from './oracle/deviation.
 import type { SessionIds } from './oracle/session-ids.js'
 import { type ParallelSpec, placeOf } from './oracle/parallel-spec.js'
 import { SkippedCase } from './scripted-cases.js'
+import { endSession } from './suite-sessions.js'
 import { withLimit } from './with-limit.js'
 import { codeOf } from './oracle/failure-code.js'
 import {
@@ -248,12 +249,9 @@ export class CaseClients {
   /** Ends all sessions, whatever state they are in. */
   async end(): Promise<void> {
     const open = this.all.filter(({ client }) => !client.isClosed)
-    await this.options.pace.sendBurst(open.length, async () => {
-      for (const { client } of open) void client.request({ op: 'closeSession' }).catch(() => {})
-      const timer = setTimeout(() => this.drop(), this.options.replyTimeout / 5)
-      await Promise.all(open.map(({ client }) => client.closed))
-      clearTimeout(timer)
-    })
+    await this.options.pace.sendBurst(open.length, () =>
+      Promise.all(open.map(({ client }) => endSession(client, this.options.replyTimeout / 5))),
+    )
   }
 
   /** Closes all connections at once. */

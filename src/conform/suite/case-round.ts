@@ -15,6 +15,7 @@ import { causeSnapshots } from './storage/prepare-restart.js'
 import { type Deviation, reusesZxid } from './oracle/deviation.js'
 import { featuresOf } from './target/features-of.js'
 import type { SuiteRoot } from './suite-root.js'
+import type { Heartbeat } from './target/heartbeat.js'
 import type { OwnRequests } from './target/own-requests.js'
 import type { Outages } from './target/outages.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
@@ -27,6 +28,7 @@ import { type Address, correctZxid, openTo, type Target } from './target/target.
 import type { SessionIds } from './oracle/session-ids.js'
 import { type InitialState, ParallelSpec } from './oracle/parallel-spec.js'
 import type { TargetServers } from './target/target-servers.js'
+import type { Turn } from './target/turns.js'
 import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { WriteGuard } from './write-guard.js'
 import { Details } from './oracle/details.js'
@@ -37,6 +39,7 @@ export interface SuiteParts {
   readonly suiteRoot: SuiteRoot
   readonly servers: TargetServers
   readonly outages: Outages
+  readonly heartbeat: Heartbeat
   readonly ownRequests: OwnRequests
   readonly sessionIds: SessionIds
 }
@@ -49,6 +52,8 @@ export interface Round {
   readonly isLast: boolean
   /** Set if the case shares its restarts. It is then repeated with its batch, and its znodes stay until the run ends. */
   readonly batch?: Barrier
+  /** Set if the case has the server to itself, and may let others run while it waits. */
+  readonly turn?: Turn | undefined
 }
 
 interface RoundSetup extends Round {
@@ -114,7 +119,10 @@ export class CaseRound {
   }
 
   async run(): Promise<Outcome> {
-    const outcome = await this.runScript().finally(() => this.clients.end())
+    const outcome = await this.runScript().finally(async () => {
+      await this.clients.keepAliveDuring(async () => this.setup.turn?.take())
+      await this.clients.end()
+    })
     this.setup.options.coverage?.add(this.coverage)
     return outcome
   }
@@ -194,13 +202,14 @@ export class CaseRound {
         }).run(clients.unchecked, this.aborting.signal)
       }
       case 'bytes': {
-        const maxBuffer = configured?.maxBuffer
-        return runBytes(of, this.addressOf(1), of.exchange(root), {
-          replyTimeout,
-          maxBuffer,
-          admits,
-          probe: runOptions.probe,
-        })
+        const exchange = of.exchange(root)
+        const options = { maxBuffer: configured?.maxBuffer, admits, probe: runOptions.probe }
+        const run = (limit = Infinity) =>
+          runBytes(of, this.addressOf(1), exchange, {
+            ...options,
+            replyTimeout: Math.min(replyTimeout, limit),
+          })
+        return exchange.needsIdleServer === true ? this.setup.parts.heartbeat.pauseDuring(run) : run()
       }
       case 'files': {
         const folder = control!.dataFolderOf!(1)
@@ -215,7 +224,7 @@ export class CaseRound {
 
   private createRunOptions(): CaseRunOptions {
     const { root } = this
-    const { target, parts, options, batch } = this.setup
+    const { target, parts, options, batch, turn } = this.setup
     const { suiteRoot, servers, ownRequests, sessionIds } = parts
     const { replyTimeout = defaultReplyTimeout } = options
     const { addresses, zxidOffsets = [] } = target
@@ -229,6 +238,7 @@ export class CaseRound {
         const found = await servers.findByRole(role)
         return servers.all.find((server) => this.numberOf(server) === found)
       },
+      turn,
       share: (work) => batch?.share(work) ?? work(),
       causeSnapshots: async () => {
         await servers.areCommitting()

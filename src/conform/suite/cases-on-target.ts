@@ -25,6 +25,7 @@ import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
 import { linesFor, setsInterval } from './target/case-settings.js'
 import type { Feature, Target } from './target/target.js'
+import type { Turn } from './target/turns.js'
 import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
 
@@ -63,9 +64,13 @@ export class CasesOnTarget {
     const reason = this.findReasonToSkip(each)
     if (reason !== undefined) return skipped(each, reason)
     const isFine = ({ result, isClean }: Attempt) => result.outcome !== 'broken' && isClean
-    const work = () => this.options.running?.during(each, () => this.runOnAll(each)) ?? this.runOnAll(each)
+    const isExclusive = needsTargetAlone(each, this.options)
+    const work = (turn?: Turn) => {
+      const run = () => this.runOnAll(each, isExclusive ? undefined : turn)
+      return this.options.running?.during(each, run) ?? run()
+    }
     try {
-      const { value, failure } = await (isAlone || needsTargetAlone(each, this.options)
+      const { value, failure } = await (isAlone || isExclusive
         ? outages.runAlone(work, isFine, each)
         : outages.run(work, isFine, each))
       if (failure === undefined) return value!.result
@@ -134,7 +139,7 @@ export class CasesOnTarget {
   }
 
   /** Runs a case once for each rotation of the servers, because a leader and its followers run different code. */
-  private async runOnAll(each: Case): Promise<Attempt> {
+  private async runOnAll(each: Case, turn: Turn | undefined): Promise<Attempt> {
     const { address, addresses } = this.target
     const why = this.findReasonToSkip(each)
     if (why !== undefined) return { result: skipped(each, why), isClean: true }
@@ -161,7 +166,7 @@ export class CasesOnTarget {
     const failures: Result[] = []
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
-      const { result, isClean } = await this.runRound(each, { first, isLast })
+      const { result, isClean } = await this.runRound(each, { first, isLast, turn })
       seconds += result.seconds
       unchecked.push(...(result.unchecked ?? []).filter((text) => !unchecked.includes(text)))
       if (result.outcome === 'broken') failures.push(...findingsOf(result))
@@ -231,7 +236,8 @@ export class CasesOnTarget {
 
 /** Whether a case must run alone. */
 export function needsTargetAlone(each: Case, options: VisitOptions): boolean {
-  if ((each.kind === 'bytes' && each.exchange('').zxids !== undefined) || setsInterval(each, options))
+  const exchange = each.kind === 'bytes' ? each.exchange('') : undefined
+  if (exchange?.zxids !== undefined || exchange?.needsIdleServer === true || setsInterval(each, options))
     return true
   return (
     serverActionsOf(each).length > 0 ||

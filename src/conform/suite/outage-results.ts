@@ -2,12 +2,13 @@
 import { requestNames } from '../../core/wire/index.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { NoAnswer } from './ask-within.js'
-import type { Case } from './case.js'
-import { type Deviation, DeviationError, deviationOf, notReached } from './oracle/deviation.js'
+import { type Case, serverActionsOf } from './case.js'
+import { type Deviation, DeviationError, deviationOf, isCrash, notReached } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'
 import { findingsOf, type Result, skipped } from './result.js'
 import type { Failure } from './target/target-servers.js'
-import { failedProbe } from './target/failed-probe.js'
+import { failedProbe, isProbe } from './target/failed-probe.js'
+import type { Outage } from './target/outages.js'
 
 /** WIRE-44: the server is lost, and no single case is known to be the reason. */
 export function lostServer({ code, text }: Failure): Result {
@@ -26,10 +27,42 @@ export function metOutage(each: Case, failure: Failure): Result {
   return { ...skipped(each, notReached(outage.deviation!.cause!)), outage }
 }
 
-/** The distinct outages among these results. */
-export const outagesAmong = (results: readonly Result[]): readonly Result[] => [
-  ...new Map(results.flatMap(({ outage, why }) => (outage ? [[why, outage] as const] : []))).values(),
-]
+/**
+ * WIRE-44: one failure for each kind of outage that no result is blamed for. A crash counts even if it doesn't recur when the cases
+ * run again one at a time.
+ * @param recorded the outages during these results
+ */
+export function findUnblamedOutages(
+  results: readonly Result[],
+  recorded: readonly Outage[],
+  isEnsemble: boolean,
+): readonly Result[] {
+  const failed = results.flatMap(findingsOf).filter(({ deviation }) => deviation !== undefined)
+  const crashes = failed.filter(({ deviation }) => isCrash(deviation!))
+  // A case that stops servers, or may harm them, keeps its own failure if a server exits.
+  const blamed = [...crashes, ...failed.filter((each) => mayStopServer(each.case))]
+  const isBlamed = ({ cases }: Outage) =>
+    cases.length === 0
+      ? crashes.some((each) => isProbe(each.case) || each.case.combination !== undefined)
+      : blamed.some((each) => cases.some(({ name }) => name === each.case.name))
+  // SERVICE-16: the members of an ensemble close their connections at each election.
+  const mayBeElection = ({ code }: Outage) => isEnsemble && code.startsWith('closed')
+  const all = [
+    ...results.flatMap(({ outage }) => outage ?? []),
+    ...recorded.filter((each) => !isBlamed(each) && !mayBeElection(each)).map(lostServer),
+  ]
+  const isLossOfCase = ({ deviation }: Result) =>
+    recorded.some(({ isPermanent }) => isPermanent) &&
+    crashes.some((each) => each.deviation!.cause === deviation!.cause)
+  return [
+    ...new Map(
+      all.filter((each) => !isLossOfCase(each)).map((each) => [each.deviation!.code, each]),
+    ).values(),
+  ]
+}
+
+const mayStopServer = (each: Case): boolean =>
+  each.destructive !== undefined || serverActionsOf(each).length > 0
 
 /** WIRE-44: the result of a case that ran alone, and so caused the outage. @param isLost the server is down for good */
 export function causedOutage(each: Case, failure: Failure, result: Result, isLost: boolean): Result {

@@ -45,6 +45,8 @@ export interface Result {
   readonly baseline?: {
     readonly standing: 'known' | 'worse' | 'better' | 'new' | 'added'
     readonly text: string
+    /** The failure is `known` only in that an earlier one hid it: the case now gets further. */
+    readonly isFurther?: true
   }
 }
 

@@ -13,6 +13,7 @@ import {
   serversOf,
   type Step,
   type ServerCommand,
+  waits,
 } from './case.js'
 import { NoAnswer } from './ask-within.js'
 import { cannotStart } from './outage-results.js'
@@ -22,12 +23,13 @@ import { placed, placedRequest } from './case-paths.js'
 import { absentee } from './combinations/program.js'
 import { interleaved } from './interleaved.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
-import { earlyExpiry, expiryInPause, haveSurvived } from './oracle/ended-sessions.js'
+import { expiryInPause, findEarlyExpiry, haveSurvived } from './oracle/ended-sessions.js'
 import { awaitExpiry, type ExpiryOptions, skipIfEndless } from './oracle/expiry.js'
 import { blameLeftEphemeral } from './oracle/left-ephemerals.js'
 import { OutputComparison } from './oracle/output-comparison.js'
 import { refill, untilReaped } from './oracle/reaping.js'
 import type { ServerAction } from './target/target.js'
+import type { Turn } from './target/turns.js'
 import type { ParallelSpec } from './oracle/parallel-spec.js'
 import { compareSubtrees } from './oracle/compare-subtrees.js'
 import { requireEqual, type Subtree } from './oracle/read-subtree.js'
@@ -70,6 +72,8 @@ export interface CaseRunOptions extends ExpiryOptions, SendOptions {
   readonly areServing: () => boolean
   /** Reads a znode and all below it through another connection, on the given server. */
   readonly survey: (path: string, server: number) => Promise<Subtree>
+  /** Set if the case has the server to itself, and may let others run while it waits. */
+  readonly turn?: Turn | undefined
   /** Waits for the other cases of its batch, and does the work once for all. */
   readonly share: <T>(work: () => Promise<T>) => Promise<T>
   /** Waits until every server has a snapshot of all writes so far. */
@@ -111,15 +115,15 @@ export class CaseRun {
   }
 
   async run(): Promise<Outcome> {
+    const { turn } = this.options
     let line: number | undefined
     try {
       for (const [at, step] of this.of.steps.entries()) {
         line = step.line
-        this.spec.details.beginStep(line, this.transcript)
-        this.beginStep()
-        await this.take(step)
-        if (this.isRunning)
-          await this.comparison.compare(this.clientsToCompare(step, this.of.steps[at + 1]), this.isSpread)
+        // A case that measures timeouts can't afford to wait for its turn again.
+        if (!waits(this.of)) await turn?.take()
+        const running = this.runStep(step, this.of.steps[at + 1])
+        await (turn?.leaveIfSlow(running) ?? running)
       }
       line = undefined
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
@@ -149,6 +153,13 @@ export class CaseRun {
     }
   }
 
+  private async runStep(step: Step, next: Step | undefined): Promise<void> {
+    this.spec.details.beginStep(step.line, this.transcript)
+    this.beginStep()
+    await this.take(step)
+    if (this.isRunning) await this.comparison.compare(this.clientsToCompare(step, next), this.isSpread)
+  }
+
   private beginStep(): void {
     const { clients, spec } = this
     clients.noteLateSessions((name) => this.isAbsent(name))
@@ -165,16 +176,6 @@ export class CaseRun {
     return this.of.combination !== undefined && client === absentee
   }
 
-  /** Other deviations may follow from a session that expired although its client pings. */
-  private async earlyExpiry(): Promise<DeviationError | undefined> {
-    for (const each of this.clients.all) {
-      if (each.isIgnored || each.isSilent || !this.spec.isOpen(each.id)) continue
-      const found = await earlyExpiry(each, this.options)
-      if (found !== undefined) return found
-    }
-    return undefined
-  }
-
   /** If the server can't be read, the case keeps its own deviation. */
   private async blameLeftEphemeral(): Promise<DeviationError | undefined> {
     if (!this.isRunning || !this.options.areServing()) return undefined
@@ -185,7 +186,8 @@ export class CaseRun {
   private async explain(noticed: DeviationError): Promise<readonly DeviationError[]> {
     const pzxid = await blamePzxid(noticed, this.spec, this.options.statOf)
     if (pzxid !== undefined) return [pzxid, noticed]
-    const early = await this.earlyExpiry()
+    const open = this.clients.all.filter(({ id }) => this.spec.isOpen(id))
+    const early = await findEarlyExpiry(open, this.options)
     const found = early === undefined ? traceBack(noticed, this.of, this.spec, this.clients.all) : [early]
     const pinging = this.paused.filter(
       ({ name, client }) => this.spec.hasSession(client.sessionId) && !this.clients.latest(name)!.isSilent,

@@ -3,16 +3,18 @@ import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
 import { type Stage, stageOf } from './case-order.js'
 import { qualifyLateExpiries } from './oracle/ended-sessions.js'
-import { outagesAmong } from './outage-results.js'
+import { findUnblamedOutages } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
-import { type Case, hasFixedCourse, waits } from './case.js'
+import { type Case, hasFixedCourse, hasRace, waits } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
+import { mergeRounds } from './merge-repeats.js'
 import { reusesZxid } from './oracle/deviation.js'
-import { findingsOf, interrupted, type Result, skipped } from './result.js'
+import { findingsOf, interrupted, ranToEnd, type Result, skipped } from './result.js'
 import { isOfSizes } from './generated/generated-cases.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './scripted-cases.js'
 import { linesFor } from './target/case-settings.js'
+import type { Outage } from './target/outages.js'
 import type { Address, ServerControl, SpareTarget, Target } from './target/target.js'
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, type Visit, visitTarget } from './visit-target.js'
@@ -23,6 +25,8 @@ export interface SuiteOptions extends VisitOptions {
   readonly atOnce?: number
   /** Called after each case. */
   readonly ended?: (result: Result) => void
+  /** @internal How often a hand-written race runs, unless it fails. */
+  readonly raceRounds?: number
   /** @deprecated Use `replyTimeout`. */
   readonly patience?: number
 }
@@ -39,6 +43,10 @@ export interface SuiteRun {
   /** Operations that fail when tried alone, and the loss of the server. The cases that they prevent are skipped. */
   readonly faults: readonly Result[]
   readonly results: readonly Result[]
+  /** Whether the server has survived all probes. */
+  readonly hasProbed?: boolean
+  /** Set if the server is down for good. */
+  readonly lost?: Outage | undefined
 }
 
 /**
@@ -48,10 +56,25 @@ export interface SuiteRun {
 export async function runSuite(
   addresses: Address | readonly Address[],
   cases: readonly Case[],
-  { atOnce = 12, ended, patience, ...given }: SuiteOptions = {},
+  { atOnce = 12, ended, patience, raceRounds = 1, ...given }: SuiteOptions = {},
   spares: readonly SpareTarget[] = [],
 ): Promise<SuiteRun> {
-  const options: VisitOptions = { ...(patience !== undefined && { replyTimeout: patience }), ...given }
+  const outages: Outage[] = []
+  const onOutage = (outage: Outage): void => {
+    // Ctrl-C ends the servers too.
+    if (given.signal?.aborted === true) return
+    outages.push(outage)
+    given.onOutage?.(outage)
+  }
+  const options: VisitOptions = {
+    ...(patience !== undefined && { replyTimeout: patience }),
+    ...given,
+    onOutage,
+  }
+  const withOutages = (faults: readonly Result[], all: readonly Result[]) => [
+    ...faults,
+    ...findUnblamedOutages([...faults, ...all], outages, [addresses].flat().length > 1),
+  ]
   const results: Result[] = []
   let knownFaults: readonly Result[] = []
   const all = [...cases.entries()].filter(([, each]) => each.combination === undefined)
@@ -78,13 +101,22 @@ export async function runSuite(
   }
   const runTogether = async (visit: Visit, entries: readonly Entry[], done = record): Promise<void> => {
     const { run, target } = visit
-    // Another case's write can make a reused zxid look new. So a case has the server to itself, unless it mostly waits.
+    const width = Math.min(atOnce, fitting(target))
+    const runRounds = async (each: Case, isAlone: boolean): Promise<Result> => {
+      const isRace =
+        hasRace(each) && each.isGenerated !== true && !waits(each) && !needsTargetAlone(each, options)
+      const all = [await run(each, isAlone)]
+      while (isRace && all.length < raceRounds && canContinue(all.at(-1)!)) all.push(await run(each, isAlone))
+      return all.length === 1 ? all[0]! : mergeRounds(all)
+    }
+    const runAll = (own: readonly Entry[], isAlone: boolean) =>
+      severalAtOnce(own, width, async ([at, each]) => done(at, await runRounds(each, isAlone)))
+    // Another case's write can make a reused zxid look new. So a case has the server to itself, except while it waits.
     const exact = entries.filter(([, each]) => hasFixedCourse(each) && !waits(each))
-    for (const [at, each] of exact) done(at, await run(each, true))
+    await runAll(exact, true)
     const others = entries.filter((each) => !exact.includes(each))
     const hasReuse = results.flatMap(findingsOf).some(({ deviation }) => reusesZxid(deviation, 'write'))
-    const width = hasReuse ? 1 : Math.min(atOnce, fitting(target), others.length)
-    await severalAtOnce(others, width, async ([at, each]) => done(at, await run(each, width === 1)))
+    await runAll(others, hasReuse || width === 1 || others.length === 1)
   }
   const runFirst = (visit: Visit): Promise<void> => {
     knownFaults = visit.faults
@@ -136,13 +168,20 @@ export async function runSuite(
     })
   }
   const runRest = async (visit: Visit): Promise<SuiteRun> => {
-    const { target, faults } = visit
+    const { target, faults, hasProbed } = visit
     knownFaults = faults
     for (const each of faults) ended?.(each)
     const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
     onSpares = spares.slice(0, useful).map(runOnSpare)
     await Promise.all([runOnMain(visit), ...onSpares])
-    return { target, faults: [...faults, ...outagesAmong(results)], results: qualifyLateExpiries(results) }
+    const lost = outages.find(({ isPermanent }) => isPermanent)
+    return {
+      target,
+      faults: withOutages(faults, results),
+      results: qualifyLateExpiries(results),
+      hasProbed,
+      lost,
+    }
   }
 
   try {
@@ -153,9 +192,11 @@ export async function runSuite(
     await Promise.allSettled(onSpares)
     if (!(error instanceof Interrupted)) throw error
     const outcome = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
-    throw new Interrupted(error.message, [...knownFaults, ...outagesAmong(outcome), ...outcome])
+    throw new Interrupted(error.message, [...withOutages(knownFaults, outcome), ...outcome])
   }
 }
+
+const canContinue = (result: Result): boolean => result.outcome !== 'skipped' && ranToEnd(result)
 
 const isPrevented = ({ outcome, outage }: Result): boolean => outcome === 'skipped' && outage === undefined
 

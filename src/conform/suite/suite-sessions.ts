@@ -4,7 +4,7 @@ import type { Client } from '../../client/recording-client.js'
 import { defaultReplyTimeout } from './ask-within.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { type Address, openTo } from './target/target.js'
-import { withLimit } from './with-limit.js'
+import { succeeds, withLimit } from './with-limit.js'
 import { codeOf } from './oracle/failure-code.js'
 
 /** A start may take this many times as long as an answer. */
@@ -92,8 +92,18 @@ export async function connect(
   throw refused(code, `creates no session: ${why}. Is it a ZooKeeper server, and is it ready?`)
 }
 
-/** Closes a session of the suite itself. It doesn't wait long for the end of the connection, which cases test. */
-export async function disconnect(client: Client): Promise<void> {
-  await withLimit(client.close(), 1000)
+/**
+ * Closes a session during the clean-up. Only cases test that the server closes the connection, so this waits for the reply.
+ * @param limit the time limit for the reply, in milliseconds
+ */
+export async function endSession(client: Client, limit: number): Promise<void> {
+  if (!client.isClosed) await withLimit(succeeds(client.request({ op: 'closeSession' })), limit)
+  await withLimit(client.closed, closeDelay)
   client.destroy()
 }
+
+/** Most servers close within this many milliseconds after their reply, and then no longer count the connection. */
+const closeDelay = 10
+
+/** Closes a session of the suite itself. */
+export const disconnect = (client: Client): Promise<void> => endSession(client, 1000)

@@ -38,6 +38,8 @@ export interface Visit {
   readonly target: Target
   /** Missing or faulty operations; cases that need them are skipped. */
   readonly faults: readonly Result[]
+  /** Whether the target was still up at the end of the probes. */
+  readonly hasProbed: boolean
   /** @param isAlone whether it waits for all other cases, and they for it */
   run(each: Case, isAlone?: boolean): Promise<Result>
   /** Runs cases that share their restarts. The results are in any order. */
@@ -160,7 +162,7 @@ class SuiteOnTarget {
           )
         : availableConnections(max)
     const trial = { address, replyTimeout: probeTimeout, root, creation, without, needed }
-    const parts = { suiteRoot, servers, outages, sessionIds, commits, connections, trial }
+    const parts = { suiteRoot, servers, outages, heartbeat, sessionIds, commits, connections, trial }
     if (first !== undefined) await this.unlessStopped(first(await this.beginStage(parts, true)))
     return this.beginStage(parts, false)
   }
@@ -171,7 +173,8 @@ class SuiteOnTarget {
     const { suiteRoot, outages, commits, connections, trial } = parts
     const wasLost = outages.lost !== undefined
     const harmful = allowsHarm(options) ? [] : outsideFeatures
-    const untried = isFirstStage ? rarerFeatures : harmful
+    // The clean-up sends `setACL` in the first stage too.
+    const untried = isFirstStage ? rarerFeatures.filter((each) => each !== 'setACL') : harmful
     const onFirst = await this.unlessStopped(tryOperations(outages, { ...trial, untried }, earlier))
     const tried = await this.unlessStopped(tryOnMembers(onFirst, clients, trial))
     // A restart would undo the zxids that a member has taken by itself.
@@ -209,6 +212,7 @@ class SuiteOnTarget {
     return {
       target,
       faults: [...faults, ...this.failedProbes.values()],
+      hasProbed: lost === undefined,
       run: async (each, isAlone) =>
         (await runReduced([each], target, async ([own]) => [await cases.run(own!, isAlone)]))[0]!,
       runBatch: (batch) => runReduced(batch, target, (own) => cases.runBatch(own)),

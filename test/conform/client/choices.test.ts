@@ -29,7 +29,7 @@ test('choices are no failures, and are listed once', (t) => {
     'CLIENT-81 leaves a choice: reads fail with ConnectionLoss\n' +
       'CLIENT-82 leaves a choice: watches end with the connection\n' +
       'CLIENT-80 leaves a choice: the application opens the next session\n' +
-      `tested against edition ${readSpecEdition()} of the spec\n` +
+      `tested against edition ${readSpecEdition()} of the spec; --details lists what was skipped or not tested\n` +
       'x: conformant. 3 cases passed, 0 failed, 0 skipped, 1.0 s\n',
   )
 })

@@ -23,7 +23,10 @@ test('--class essential has all cases of a default run', (t) => {
 test("a failure's class decides the run, and not its case's", (t) => {
   const exact = fails('TREE-11: exact')
   for (const args of [[], baseline(t, [passed, passes('TREE-11: exact')], run)]) {
-    t.regex(report([passed, exact], args, run).text, /^1 failure outside the class[^]*it: conformant\./)
+    t.regex(
+      report([passed, exact], args, run).text,
+      /^1 failure outside the class[^]*^it: (conformant|passed)\./m,
+    )
     t.is(report([passed, inExactCase], args, run).code, 1)
     t.is(report([passed, { ...exact, further: [inExactCase] }], args, run).code, 1)
   }

@@ -13,7 +13,12 @@ const conformPeer = (launch: string, ...flags: string[]) =>
 for (const [declare, mutant] of rotate(test.serial, peerMutants, 4))
   declare(`a case finds ${mutant.id} as a violation of ${mutant.rules[0]}`, async (t) => {
     t.timeout(120_000)
-    const { code, text } = await conformPeer(await mutatedServer(t, mutant), '--only', mutant.only)
+    const { code, text } = await conformPeer(
+      await mutatedServer(t, mutant),
+      '--only',
+      mutant.only,
+      '--details',
+    )
     t.is(code, 1, text)
     t.regex(text, new RegExp(`^  rule +${mutant.rules[0]}:`, 'm'))
   })

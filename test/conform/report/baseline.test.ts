@@ -5,7 +5,7 @@ import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { differingKeys, masked, placesIn } from '../../../src/conform/suite/oracle/failure-code.js'
 import { isSameWay } from '../../../src/conform/suite/report/way-of-failing.js'
-import { interrupted, type Result } from '../../../src/conform/suite/result.js'
+import { interrupted, mayHarm, type Result } from '../../../src/conform/suite/result.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
 
@@ -46,7 +46,13 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     1,
     /another way/,
   ],
-  ['a repair', fails(must), passes(must), 0, /1 case failed in the baseline and passed now/],
+  [
+    'a repair',
+    fails(must),
+    passes(must),
+    0,
+    /^since the baseline: 1 problem gone, 1 more case passed\n +gone: it is wrong/,
+  ],
   [
     'a case that is skipped now',
     passes(must),
@@ -54,11 +60,12 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     1,
     /^worse than the baseline: played in the baseline, and skipped now: the server/,
   ],
-  ['a case that is still skipped', lacking, lacking, 0, /1 case skipped/],
+  ['a case that is still skipped', lacking, lacking, 0, /1 skipped/],
   ['a new case that violates a MUST', undefined, fails(must), 1, /before +the baseline has not played/],
   ['a new case that deviates from a SHOULD', undefined, fails(should), 0, /it: conformant with deviations/],
-  ['a failure of a case that was skipped', lacking, fails(must), 1, /not conformant/],
-  ['a case that is not selected', passes(must), undefined, 0, /1 case of the baseline not in this run/],
+  ['a failure of a feature that was missing', lacking, fails(must), 0, /1 case got further/],
+  ['a failure of a case that a flag had skipped', isSkipped(must, mayHarm), fails(must), 1, /not conformant/],
+  ['a case that is not selected', passes(must), undefined, 0, /1 case not in this run/],
   [
     'a case that names one more rule',
     fails(must),

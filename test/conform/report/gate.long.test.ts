@@ -63,7 +63,7 @@ test('--all has one report for its suites, which is their baseline too', async (
   const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
   t.regex(
     (await conformPeer(zoospec, '--only', 'identities', ...baseline)).text,
-    /^tested against.*\nnot tested.*\n.*\n.*: conformant\./,
+    /^(since the baseline: .* not in this run\n)?tested against.*\n.*: conformant\./,
   )
   await t.throwsAsync(runConform(...all('two-trees'), ...baseline), { message: /but none of real/ })
 })
@@ -73,7 +73,7 @@ test('the lines of --real --json are a baseline of --all', async (t) => {
   const { text } = await runVerb((output) => conformPeerWith(['--launch', zoospec, ...scenario], output))
   const failed = text.replace('"broken":null', '"broken":{"rule":"BROADCAST-74","found":"two trees"}')
   const found = await runConform(...all('two-trees'), '--baseline', temporaryFile(t, 'baseline.json', failed))
-  t.regex(found.text, /^1 case failed in the baseline and passed now[^]*: conformant\. 1 case passed/)
+  t.regex(found.text, /^since the baseline: .*1 more case passed[^]*: conformant\. 1 case passed/)
 })
 
 test('--all is incomplete after Ctrl-C, or if the command starts no server', async (t) => {

@@ -42,7 +42,10 @@ test('a surplus notification is known for any client of a race, but not in a seq
 })
 
 test('a race that passes is no reason to renew the baseline', (t) => {
-  t.notRegex(report([racing(passes(name))], baseline(t, [racing(sequential())])).text, /renew/)
+  t.notRegex(
+    report([racing(passes(name))], baseline(t, [racing(sequential())])).text,
+    /record the baseline again/,
+  )
 })
 
 test('baselines and waivers that name the symptom of a failure still accept it', (t) => {
@@ -66,7 +69,7 @@ test('only a baseline of concurrent cases accepts a wrong zxid that they could h
   const accepted = [other('zxid-reused write'), at(2, 'zxid-reused write'), at(4, 'never reached')]
   const refused = [other('zxid-reused error'), other('new'), at(2, 'new')]
   const codes = () => [...accepted, ...refused].map((each) => report([each], args).code)
-  t.deepEqual(codes(), [1, 1, 1, 1, 1, 1])
+  t.deepEqual(codes(), [1, 1, 0, 1, 1, 1])
   writeFileSync(args[1]!, JSON.stringify({ ...JSON.parse(readFileSync(args[1]!, 'utf8')), edition: 7 }))
   t.deepEqual(codes(), [0, 0, 0, 1, 1, 1])
 })

@@ -60,7 +60,7 @@ test('the row of a running server names restarts, the ensemble and reaping, on t
     return why === undefined ? { ...passed, case: each } : skipped(each, why)
   })
   const html = temporaryFile(t, 'report.html', '')
-  const { text } = report(results, ['--html', html], server)
+  const { text } = report(results, ['--html', html, '--details'], server)
   const page = readFileSync(html, 'utf8').replaceAll('</tr>', '\n').replaceAll(/<.*?>/g, ' ')
   for (const each of [text, page]) {
     const [row = ''] =
@@ -88,8 +88,12 @@ test('a missing Essential feature is a problem that fails no default run', (t) =
   const html = temporaryFile(t, 'report.html', '')
   const { code, text } = report(results, ['--html', html], { ...server, without: ['ttl'] })
   t.is(code, 0)
-  t.regex(text, /problem\nEssential +- +the server does not offer containers\n\n/)
-  t.regex(text, /missing containers, which the server lacks \(1 case\)\n.*\n +missing ttl .*: omit --without/)
+  t.regex(text, /missing features \(containers\) prevented 1\n/)
+  const details = report(results, ['--details'], { ...server, without: ['ttl'] }).text
+  t.regex(
+    details,
+    /missing containers, which the server lacks \(1 case\)\n.*\n +missing ttl .*: omit --without/,
+  )
   t.regex(readFileSync(html, 'utf8'), /<td>the server does not offer containers</)
   t.like(JSON.parse(report(results, ['--json'], server).text), {
     problems: [{ feature: 'containers', class: 'Essential', rule: 'TREE-86', standing: 'tolerated' }],

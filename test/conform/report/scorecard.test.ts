@@ -26,7 +26,8 @@ const immortal = fails('SERVICE-56: an end', 'x', expiry)
 const prevented = isSkipped('TREE-85: later', 'not reached: no expiry')
 
 test('a class has its own verdict, which needs its cases to be judged, and Exact presumes Essential', (t) => {
-  const verdicts = (one: Result) => run([...passed, one]).text.match(/(?<=^E\w+ +)[a-z]+( [a-z]+)?/gm)!
+  const verdicts = (one: Result) =>
+    run([...passed, one], '--details').text.match(/(?<=^E\w+ +)[a-z]+( [a-z]+)?/gm)!
   t.deepEqual(verdicts(pzxid(true)), ['conformant', 'not conformant'])
   t.deepEqual(verdicts(pzxid(false)), ['incomplete', 'not conformant'])
   t.deepEqual(verdicts(immortal), ['not conformant', 'not conformant'])
@@ -57,7 +58,7 @@ test('all formats have the same counts', (t) => {
   const ended = fails('TREE-49: ended', 'x', expiry)
   const withheld = { ...ended, case: { ...ended.case, destructive: '' } }
   const results = [...passed, immortal, ended, withheld, { ...ended }, isSkipped('ACL-10: x', 'why')]
-  const { text } = run(results, ...formats.flatMap((each) => [`--${each}`, join(folder, each)]))
+  const { text } = run(results, '--details', ...formats.flatMap((each) => [`--${each}`, join(folder, each)]))
   const [html, junit, tap] = formats.map((each) => readFileSync(join(folder, each), 'utf8'))
   for (const each of [text, html, junit, tap])
     t.regex(each!, /2 cases passed, 1 failed, 3 not reached, 1 skipped/)

@@ -125,7 +125,7 @@ test('a green report fits on a screen, and --details shows what is waived', (t) 
   t.is(code, 0)
   t.regex(
     text,
-    /^conformant with deviations: .*\n\n\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\ntested against.*\n(not tested.*\n){2}it: .*\n$/,
+    /^conformant with deviations: .*\n\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\ntested against.*\nit: .*\n$/,
   )
   t.regex(report(results, [...args, '--details']).text, /\nWAIVED .*\n[^]*> a request/)
 })
@@ -142,7 +142,7 @@ test('the report names the rules and features that no played case has tested', (
   t.true(features.some((each) => each.startsWith('tree: ')))
   t.true(notTested('client').rules.every((rule) => rule.startsWith('CLIENT-')))
   t.regex(
-    report(results).text,
-    /^not tested, \d+ of \d+ rules .*: \d+ [A-Z]+, .*\nnot tested, \d+ features: .*multi.*\nit: conformant\./m,
+    report(results, ['--details']).text,
+    /^not tested, \d+ of \d+ rules .*: \d+ [A-Z]+, .*\nnot tested, \d+ features: .*multi/m,
   )
 })

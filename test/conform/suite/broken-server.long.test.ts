@@ -66,7 +66,7 @@ test.serial('a waived deviation is reported and does not fail the run', async (t
   )
   t.is(code, 0)
   const { verdict, results } = JSON.parse(text) as { verdict: string; results: { waived?: string }[] }
-  t.is(verdict, 'only accepted failures')
+  t.is(verdict, 'conformant with deviations')
   t.is(results.find(({ waived }) => waived !== undefined)?.waived, 'our clients ask for it')
 })
 

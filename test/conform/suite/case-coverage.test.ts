@@ -7,7 +7,7 @@ import { checkOrder, type CheckName, checksOf, type Must } from '../../../spec/t
 import * as checks from '../../../spec/tree/checks.js'
 import { ErrorCode, operationOf, operationsWith } from '../../../spec/vocabulary/index.js'
 import { rules } from '../../../src/base/io/read-rules.js'
-import { clausesOf } from '../../../src/conform/suite/case-class.js'
+import { classOfCase, clausesOf } from '../../../src/conform/suite/case-class.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { isQuick } from '../../../src/conform/suite/quick-cases.js'
 import { isBelow, isConventional } from '../../../src/conform/suite/write-guard.js'
@@ -92,6 +92,23 @@ test('each check of the tree refuses each operation in a case, in each of its wa
       return must ? describe(verdict.form, must, findConditions(must.check, verdict.asked)) : []
     })
   assertCovers(t, required, found, unsentRefusals)
+})
+
+test('each Essential refusal ends a short case in which nothing else is refused, so that no known bug hides it', (t) => {
+  const isOrdinary = (form: string) =>
+    /^(multi )?(create|delete|setData|setACL|check|getData|getChildren2?)$/.test(form)
+  const isEssential = ({ rule, err }: Must) =>
+    clausesOf(rule)[0]!.class === 'Essential' && err !== 'BadArguments'
+  const required = forms
+    .filter(({ form }) => isOrdinary(form))
+    .flatMap(({ form, musts }) => musts.filter(isEssential).map(({ rule }) => `${rule}: ${form}`))
+  const found = written.flatMap(({ each, answers }) => {
+    const verdicts = answers.flatMap((answer) => answer.verdicts)
+    const isMinimal = verdicts.length <= 3 && verdicts.slice(0, -1).every(({ rule }) => rule === undefined)
+    const { rule, form } = verdicts.at(-1) ?? {}
+    return isMinimal && classOfCase(each) === 'Essential' ? `${rule}: ${form}` : []
+  })
+  assertCovers(t, required, found)
 })
 
 /** The requests that can change the result of a check. */

@@ -28,7 +28,7 @@ test('--level core passes on a server with only the first operations', async (t)
   t.teardown(() => server.stop())
   const { code, text } = await runConform(String(server.port), '--level', 'core', '--destructive')
   t.is(code, 0, text)
-  t.regex(text, /: conformant\. [5-9]\d cases passed, 0 failed, 0 skipped/)
+  t.regex(text, /: passed\. [5-9]\d cases passed, 0 failed, 0 skipped/)
 })
 
 test('--case plays a user’s file, and a case copied from a report', async (t) => {
@@ -39,9 +39,9 @@ test('--case plays a user’s file, and a case copied from a report', async (t) 
     writeFileSync(file, text)
     return runConform(String(server.port), '--case', file)
   }
-  t.regex((await validated('a: create /x\r\n  delete /x\r\n')).text, /: conformant\. 1 case passed/)
+  t.regex((await validated('a: create /x\r\n  delete /x\r\n')).text, /: passed\. 1 case passed/)
   const printed = '    > a: create /x\n    >   b: exists /x\n    < a: reply to xid 1, zxid 0x1a, Ok\n'
-  t.regex((await validated(printed)).text, /: conformant\. 1 case passed/)
+  t.regex((await validated(printed)).text, /: passed\. 1 case passed/)
   await t.throwsAsync(validated('a: fly /x'), { message: /own\.txt:1: unknown operation "fly"/ })
   await t.throwsAsync(validated('\n'), { message: /own\.txt has no case/ })
 })

@@ -148,10 +148,10 @@ test('the report gives the share of the pairs that ran, and names the values and
       : passes('', { case: each }),
   )
   t.regex(
-    report(results, [], { suite: 'server' }).text,
+    report(results, ['--details'], { suite: 'server' }).text,
     /^server: \d+ of \d+ pairs ran \(9\d %\); not run .*origin=log/m,
   )
-  t.regex(report(results, [], { suite: 'server' }).text, /conformant\. \d{4} cases passed/)
+  t.regex(report(results, [], { suite: 'server' }).text, /: not conformant\. \d{4} cases passed/)
   const [{ notRun }] = JSON.parse(report(results, ['--json'], { suite: 'server' }).text).pairs as [
     { notRun: string[] },
   ]

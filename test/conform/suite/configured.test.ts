@@ -53,8 +53,10 @@ test.serial(
     const told = 'znode.container.checkIntervalMs=100'
     t.is((await validated(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
     const { text } = await validated(t, {}, only, told)
-    t.regex(text, /^SHOULD TREE-86, SERVICE-60: /m)
-    t.regex(text, /\/used may be reaped, and still exists after 5\d{3} ms/)
+    t.regex(
+      text,
+      /^only accepted failures: \/used may be reaped, and still exists after 5\d{3} ms \(SERVICE-60\)/,
+    )
   },
 )
 

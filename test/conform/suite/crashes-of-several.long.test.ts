@@ -58,7 +58,7 @@ test('the suite starts an ensemble by a command, and runs cases for one server o
   const only = ['--only', 'with the same Stat'] as const
   const { code, text } = await runConform('--launch', serve, '--servers', '3', ...only)
   t.is(code, 0, text)
-  t.regex(text, /^127.0.0.1:\d+,127.0.0.1:\d+,127.0.0.1:\d+: conformant. 1 case passed/m)
+  t.regex(text, /^127.0.0.1:\d+,127.0.0.1:\d+,127.0.0.1:\d+: passed. 1 case passed/m)
 })
 
 test('commands get the server’s number and address, and have to use them', async (t) => {

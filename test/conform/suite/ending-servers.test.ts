@@ -45,7 +45,7 @@ test('only one case fails if the server can be restarted', async (t) => {
   t.is(results[1]!.deviation!.cause, 'the server went down at setData')
 })
 
-test('a restart that fails no case is recorded with the running cases', async (t) => {
+test('a crash that does not recur fails the run, and is recorded with the running cases', async (t) => {
   let times = 0
   const server = await startFaultyServer({ endsAt: (op, record) => isDeadly(op, record) && ++times === 1 })
   t.teardown(() => server.stop())
@@ -53,7 +53,8 @@ test('a restart that fails no case is recorded with the running cases', async (t
   const options = { control: server, replyTimeout: 2000, onOutage: (each: Outage) => outages.push(each) }
   // Generated programs run concurrently, so only a repetition can blame one.
   const programs = cases.map((each) => ({ ...each, isGenerated: true }))
-  const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, programs, options)
+  const { faults, results } = await runSuite({ host: '127.0.0.1', port: server.port }, programs, options)
+  t.like(faults, [{ deviation: { rule: 'WIRE-44', code: 'down unknown' } }])
   t.true(results.every(({ outcome }) => outcome === 'kept'))
   t.deepEqual(
     outages.map((each) => [each.text, each.cases.includes(programs[1]!)]),

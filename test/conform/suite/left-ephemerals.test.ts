@@ -58,7 +58,7 @@ test('SESSION-33: a left-over ephemeral is one problem, which baselines and waiv
   const symptoms = results.map((result) =>
     joinFindings(findingsOf(result).map((each) => ({ ...each, deviation: each.deviation!.symptoms![0]! }))),
   )
-  const lines = report(symptoms).text.match(/(?<=to waive ).*/g)!
+  const lines = report(symptoms, ['--details']).text.match(/(?<=to waive ).*/g)!
   t.notRegex(lines.join(), /ephemeral-left/)
   t.is(report(results, waive(t, lines.join('\n'))).code, 0)
   t.is(report(results, baseline(t, symptoms)).code, 0)

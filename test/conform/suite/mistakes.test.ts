@@ -112,7 +112,7 @@ test('SERVICE-54: a reply instead of the connection’s end violates the rule of
     readOnly: false,
   }
   const said = { type: 'connected', connection: 1, response } as const
-  const found = unexpectedOutput(spec, from, said, spec.expected.first(1), [])
+  const found = unexpectedOutput(spec, from, said, spec.expected.first(1))
   t.is(found.rule, 'SERVICE-54')
   t.is(found.cause, 'a connection stays open though its client has seen a later zxid')
 })

@@ -174,7 +174,10 @@ test.serial('cases run without the requests that they do not test, and the repor
       [each.case.rules.includes('TREE-77') ? undefined : 'wrong-field stat aversion value value'],
       each.case.name,
     )
-  t.regex(report(results).text, /\n1 case skipped: .*\n\d cases ran without the requests of create2, /)
+  t.regex(
+    report(results, ['--details']).text,
+    /\n1 case skipped: .*\n\d cases ran without the requests of create2, /,
+  )
 })
 
 test('a baseline notices that a case has lost a feature', (t) => {

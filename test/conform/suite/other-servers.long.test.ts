@@ -64,9 +64,9 @@ test.serial("Keeper's four differences are four problems, which the printed waiv
     ['not reached: sessions cannot be resumed on a new connection'],
   )
   const found = [...faults, ...results]
-  const { text } = report(found)
+  const { text } = report(found, ['--details'])
   t.is(findProblems(found, new Map()).length, 4, text)
-  t.deepEqual(text.match(/(?<=^ +to waive ).*/gm)!.sort(), waivers)
+  t.deepEqual([...new Set(text.match(/(?<=^ +to waive ).*/gm))].sort(), waivers)
   t.is(report(found, waive(t, waivers.join('\n'))).code, 0)
   const random = { seed: 1, milliseconds: 1000, isKnown: () => true }
   await t.notThrowsAsync(visitTarget(address, options, (visit) => runRandomPrograms(visit, random)))

@@ -72,3 +72,21 @@ test('a server that is silent without load too is lost', async (t) => {
   t.like(found, { isPermanent: true })
   t.regex(recorded[0]!.text, /^stopped responding/)
 })
+
+test('work that waits lets the next one run, and continues only after that has ended', async (t) => {
+  const { supervisor } = watch(() => false)
+  const events: string[] = []
+  let reply!: () => void
+  const waiting = supervisor.runAlone(async (turn) => {
+    await turn.leaveIfSlow(new Promise((resolve) => (reply = resolve)))
+    await turn.take()
+    return events.push('the first continues')
+  }, Boolean)
+  const next = supervisor.runAlone(async () => {
+    reply()
+    await new Promise(setImmediate)
+    return events.push('the second ends')
+  }, Boolean)
+  await Promise.all([waiting, next])
+  t.deepEqual(events, ['the second ends', 'the first continues'])
+})

@@ -27,6 +27,7 @@ test('the report of --quick names what it left out, and no class is complete', a
     'TREE-49',
     '--reply-timeout',
     '60',
+    '--details',
   )
   t.is(code, 0)
   t.regex(text, /^--quick leaves out sizes, generated programs, combinations/m)

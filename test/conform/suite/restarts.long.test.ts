@@ -54,7 +54,7 @@ for (const [declare, { name }] of rotate(test.serial, readCases().filter(needsLa
   declare(`a launched zoospec passes ${name}`, async (t) => {
     const { code, text } = await runConform('--launch', serve, '--only', name)
     t.is(code, 0, text)
-    t.regex(text, /: conformant\. 1 case passed, 0 failed, 0 skipped/)
+    t.regex(text, /: passed\. 1 case passed, 0 failed, 0 skipped/)
   })
 
 test.serial('a launched server that ignores the reaping interval skips the cases that need it', async (t) => {

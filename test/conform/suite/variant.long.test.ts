@@ -39,7 +39,7 @@ test.serial(
 
     const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
     const again = await runConform(...launch, ...ownAcl, ...deletions, ...baseline)
-    t.regex(again.text, /: conformant \(variant delete-own-acl\)/)
+    t.regex(again.text, /: passed \(variant delete-own-acl\)/)
     await t.throwsAsync(runConform(...launch, ...baseline), {
       message: /against the variant delete-own-acl; expected one against the unchanged spec/,
     })

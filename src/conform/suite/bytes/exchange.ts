@@ -28,6 +28,8 @@ export interface Exchange {
   readonly closes?: boolean
   /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is run alone. */
   readonly zxids?: readonly bigint[]
+  /** The server must get no other request meanwhile, not even from the suite's own clients. Such an exchange is run alone. */
+  readonly needsIdleServer?: boolean
   /** Set if the exchange assumes the default `jute.maxbuffer`. Returns the fields to replace for another limit. */
   readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies' | 'before'>
   /** Runs first, on its own connection, because a server that closes one may lose the replies that are due. */

@@ -1,5 +1,5 @@
 /** Wire-format tests of `zoospec conform` for framing and single requests: raw bytes to send, and the expected replies. */
-import { ask, buffer, end, frame, int, long, no, part } from './by-hand.js'
+import { ask, buffer, end, frame, int, long, no, part, ping } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 
 /** Requests that fail with MarshallingError, between two writes whose zxids must follow each other. */
@@ -119,6 +119,13 @@ export const frameExchanges: Exchanges = (at) => [
     title: 'bytes after a record are ignored',
     sent: [ask(5, 9, buffer('/'), int(7))],
     replies: [{ xid: 5, err: 0, body: '000000012f' }],
+  },
+  {
+    rule: 'SERVICE-32',
+    title: 'a ping is answered while no other request arrives',
+    sent: [ping],
+    replies: [{ xid: -2, err: 0, body: '' }],
+    needsIdleServer: true,
   },
   {
     rule: 'WIRE-32, SERVICE-32',

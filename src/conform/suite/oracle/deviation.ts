@@ -25,12 +25,24 @@ export interface Deviation {
   readonly isStalled?: boolean
   /** The case has continued after it. */
   readonly isDetail?: boolean
+  /** @internal The later lines at which the same detail is wrong again. */
+  readonly laterLines?: readonly number[]
+  /** @internal It has come and gone between the runs of `--repeat`. */
+  readonly isIntermittent?: boolean
 }
 
 type CodedFailure = { readonly rule: string; readonly code?: string | undefined }
 
 export const statFieldOf = ({ code = '' }: CodedFailure): string | undefined =>
   /^wrong-field stat (\w+)/.exec(code)?.[1]
+
+/** Whether the server has crashed or frozen. */
+export const isCrash = ({ rule, code = '' }: CodedFailure): boolean =>
+  rule === 'WIRE-44' || code.startsWith('does-not-serve')
+
+/** Whether the server has executed a request that it had to refuse. */
+export const isWronglyAccepted = ({ code = '' }: CodedFailure): boolean =>
+  /^(wrong-error \w+|not-refused|wrong-field multi \S+ \S+ \S+) Ok /.test(code)
 
 /** Whether a successful (`write`) or failed (`error`) write has no zxid of its own. */
 export const reusesZxid = (found: CodedFailure | undefined, outcome: 'write' | 'error'): boolean =>
@@ -42,7 +54,7 @@ export function errorsOf({
   why,
 }: Deviation): { op?: string; found: string; due: string } | undefined {
   const [kind, op = '', found = '', due = ''] = code.split(' ')
-  if (kind === 'wrong-error') return { op, found, due }
+  if (kind === 'wrong-error') return code.endsWith(' header') ? undefined : { op, found, due }
   if (kind === 'not-refused' && op in ErrorCode) return { found: op, due: 'NoAuth' }
   for (const [, is, not] of why.matchAll(/results\.\d+\.err is ([\w-]+), not ([\w-]+)/g)) {
     const [actual, expected] = [is, not].map((each) => errorName(Number(each) || 0))

@@ -53,11 +53,20 @@ export async function lateExpiry(
   )
 }
 
-/** SESSION-25: a client's session expired although it never stopped sending. Undefined if the session still exists. */
-export async function earlyExpiry(
-  of: CaseClient,
+/** Other deviations may follow from a session that expired although its client pings. */
+export async function findEarlyExpiry(
+  clients: readonly CaseClient[],
   options: CaseClientsOptions,
 ): Promise<DeviationError | undefined> {
+  for (const each of clients.filter(({ isIgnored, isSilent }) => !isIgnored && !isSilent)) {
+    const found = await earlyExpiry(each, options)
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
+/** SESSION-25: a client's session expired although it never stopped sending. Undefined if the session still exists. */
+async function earlyExpiry(of: CaseClient, options: CaseClientsOptions): Promise<DeviationError | undefined> {
   const { timeOut = Infinity } = of.client.response ?? {}
   if (!of.client.isClosed || of.age <= timeOut || !(await isExpired(of, options))) return undefined
   const op = of.renewal?.op

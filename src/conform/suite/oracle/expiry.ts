@@ -48,8 +48,11 @@ export async function awaitExpiry(
   const usual = timeOut + tickTime + expiryTolerance
   // SESSION-57: an ensemble may take `maxExpiryDelay` half ticks longer. `isOverdue` adds `tolerance` back.
   const latest = isEnsemble ? Math.max(usual, timeOut + (maxExpiryDelay * tickTime) / 2 - tolerance) : usual
+  // Nothing shows the end of a session without ephemerals, so it gets as much time as any other.
   const isOver = async (): Promise<boolean> =>
-    ephemeral === undefined ? from.minSilence > latest : (await options.statOf(ephemeral)) === undefined
+    ephemeral === undefined
+      ? from.minSilence > latest + tolerance
+      : (await options.statOf(ephemeral)) === undefined
   while (!(await isOver())) {
     if (await isOverdue(from.minSilence - latest, isOver, options))
       throw await lateExpiry(from, ephemeral && unplaced(ephemeral, root), options)

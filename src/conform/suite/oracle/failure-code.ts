@@ -16,9 +16,16 @@ export const placesIn = (expected: readonly bigint[], found: readonly bigint[]):
 export const differingKeys = (one: unknown, other: unknown): string =>
   [...new Set(differences(one, other, '').map(({ path }) => masked(path)))].join() || 'all'
 
-/** The code without the watch or operation at its end, as the baselines and hashed waivers of earlier releases have it. */
+/** Each pattern captures the part of a code that earlier releases reported. */
+const extendedCodes = [
+  /^(notification-missing \w+|not-refused \w+|wrong-zxid) \w+$/,
+  /^(wrong-field multi \S+ \S+ \S+) \S+ \S+ \w+$/,
+  /^(wrong-error multi \S+ Ok) header$/,
+]
+
+/** The code without the words that were later added at its end, as the baselines and hashed waivers of earlier releases have it. */
 export const earlierCodeOf = (code: string): string =>
-  code.replace(/^(notification-missing \w+|not-refused \w+|wrong-zxid) \w+$/, '$1')
+  extendedCodes.map((pattern) => pattern.exec(code)?.[1]).find(Boolean) ?? code
 
 /** The code of an error that has one, as Node's and the suite's do. */
 export const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? 'other'

@@ -16,6 +16,7 @@ import { formatError } from '../../../compare/traces/format-event.js'
 import { type Case, hasRace } from '../case.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
+import { errorOfPart } from './reply-error.js'
 import { unexpectedOutput } from './validate-output.js'
 import type { ParallelSpec, ServedRequest } from './parallel-spec.js'
 import { type Mistake, wrongField, wrongPzxid } from './wrong-output.js'
@@ -130,7 +131,7 @@ export async function blamePzxid(
 
 const requestOf = ({ before, connection }: ServedRequest): Asked => next(before, connection)!.request
 
-function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): WrongReply | undefined {
+export function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): WrongReply | undefined {
   for (const served of spec.served) {
     const due = served.outputs.find((each) => each.type === 'reply')
     const from = clients.find(({ id }) => id === served.connection)
@@ -144,7 +145,7 @@ function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): Wro
     // The reply is right, or differs only in details that can't affect later requests.
     if (findWrongDetails(spec, output, spec.times.inTargetsTime(due)) !== undefined) continue
     const expected = { output: due, rules: served.rules, step: 0, unordered: false }
-    return { served, found, due: due.reply, error: unexpectedOutput(spec, from, output, expected, []) }
+    return { served, found, due: due.reply, error: unexpectedOutput(spec, from, output, expected) }
   }
   return undefined
 }
@@ -159,11 +160,6 @@ function findWrongError({ served, found, due }: WrongReply): WrongError | undefi
     if (errors.due !== ErrorCode.Ok) break
   }
   return undefined
-}
-
-function errorOfPart({ result }: Reply, part: number): number {
-  const own = result?.op === 'multi' ? result.results[part] : undefined
-  return own?.op === 'error' ? own.err : ErrorCode.Ok
 }
 
 /** The rule that decides each part of a multi, as it would decide that request alone. */

@@ -5,15 +5,21 @@ import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { CaseClient } from '../case-client.js'
+import { waitUntil } from '../wait-until.js'
 import { Cversions } from './cversions.js'
 import { DeviationError } from './deviation.js'
-import { isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
+import { explainLateness, isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
 import type { ParallelSpec } from './parallel-spec.js'
-import { blamePart } from './first-deviation.js'
+import { blamePart, findWrongReply } from './first-deviation.js'
 import { findWrongDetails } from './wrong-details.js'
 import { wrongTimes } from './unknown-times.js'
 
+/** How long the suite waits for an overdue notification, in milliseconds. Otherwise chance would decide whether it is late or lost. */
+export const maxNotificationDelay = 2000
+
 export class OutputComparison {
+  /** The outputs that are in the transcript. */
+  private readonly written = new WeakSet<ServiceOutput>()
   private readonly cversions = new Cversions()
 
   /**
@@ -41,11 +47,32 @@ export class OutputComparison {
       else if (!mayBeBehind || expected.first(each.id) !== undefined) await this.receiveAll(each)
       // A server that closes before its reply to `closeSession` can drop the messages before that reply too.
       if (this.spec.silentlyClosed.has(each.id)) this.compareBeforeCrash(each)
-      else this.compareInOrder(each, each.newOutputs())
+      else {
+        const outputs = each.newOutputs()
+        this.compareInOrder(each, outputs, await this.awaitOverdue(each, outputs, clients))
+      }
       const unsaid = missingOutput(this.spec, each)
       if (unsaid !== undefined) throw unsaid
       expected.forget(each.id)
     }
+  }
+
+  /** Waits for the notifications that are due and not among the outputs. Returns what has arrived meanwhile. */
+  private async awaitOverdue(
+    from: CaseClient,
+    outputs: readonly ServiceOutput[],
+    clients: readonly CaseClient[],
+  ): Promise<readonly ServiceOutput[]> {
+    const lacking = countNotifications(this.spec.expected.awaited(from.id)) - countNotifications(outputs)
+    const overdue: ServiceOutput[] = []
+    // After a wrong reply, the change may never have happened.
+    if (lacking <= 0 || findWrongReply(this.spec, clients) !== undefined) return overdue
+    const haveArrived = async () => {
+      overdue.push(...from.newOutputs())
+      return countNotifications(overdue) >= lacking || from.client.isClosed || undefined
+    }
+    await waitUntil(haveArrived, maxNotificationDelay, 5)
+    return overdue
   }
 
   /** SERVICE-55: before a connection was lost, the client got the first of the expected outputs; the others are dropped. */
@@ -68,15 +95,23 @@ export class OutputComparison {
   }
 
   private write({ name }: CaseClient, output: ServiceOutput): void {
+    if (this.written.has(output)) return
+    this.written.add(output)
     this.transcript.push(`< ${name}: ${formatOutput(output).replace(/^connection \d+: /, '')}`)
   }
 
   /**
    * WIRE-31: replies to auth, SASL and unknown requests may overtake others. They wait in `early` until the spec expects them.
+   * @param overdue the outputs that have come after the reply to the suite's own request
    */
-  private compareInOrder(from: CaseClient, outputs: readonly ServiceOutput[]): void {
+  private compareInOrder(
+    from: CaseClient,
+    outputs: readonly ServiceOutput[],
+    overdue: readonly ServiceOutput[] = [],
+  ): void {
     const early: ServiceOutput[] = []
-    const waiting = [...outputs]
+    const waiting = [...outputs, ...overdue]
+    const late = new Set(overdue)
     const hasOvertaking = outputs.some(mayOvertake)
     let previous: ServiceOutput | undefined
     for (let output = waiting.shift(); output !== undefined; output = waiting.shift()) {
@@ -85,15 +120,48 @@ export class OutputComparison {
       if (output.type === 'notification' && at !== -1) {
         const [reply] = waiting.splice(at, 1)
         waiting.unshift(output)
-        this.compareOne(from, reply!, waiting)
+        this.compareOne(from, reply!)
         continue
       }
       if (mayOvertake(output) && !this.isDue(output)) early.push(output)
-      else if (!this.acceptRepetition(from, output, previous)) this.compareOne(from, output, waiting)
-      while (early.length > 0 && this.isDue(early[0]!)) this.compareOne(from, early.shift()!, waiting)
+      else if (!this.acceptRepetition(from, output, previous)) {
+        this.acceptOvertaken(from, output, waiting)
+        if (late.has(output) && this.isNextNotification(output)) this.noteLateness(from, output, undefined)
+        this.compareOne(from, output)
+      }
+      while (early.length > 0 && this.isDue(early[0]!)) this.compareOne(from, early.shift()!)
       previous = output
     }
-    for (const output of early) this.compareOne(from, output, [])
+    for (const output of early) this.compareOne(from, output)
+  }
+
+  /** Compares the notifications that were due before this output, and removes them from the client's `later` outputs. */
+  private acceptOvertaken(from: CaseClient, output: ServiceOutput, later: ServiceOutput[]): void {
+    const { expected } = this.spec
+    while (expected.first(from.id)?.output.type === 'notification' && !this.isNextNotification(output)) {
+      const isAwaited =
+        output.type === 'reply' || expected.awaitedAbout(output).some((each) => isSameEvent(output, each))
+      const at = isAwaited ? later.findIndex((each) => this.isNextNotification(each)) : -1
+      if (at === -1) return
+      const [overtaken] = later.splice(at, 1)
+      this.write(from, output)
+      this.noteLateness(from, overtaken!, output)
+      this.compareOne(from, overtaken!)
+    }
+  }
+
+  /** SERVICE-45: the notifications of a session's end may come in any order. */
+  private isNextNotification(output: ServiceOutput): boolean {
+    const { expected } = this.spec
+    const head = expected.first(output.connection)
+    if (head?.unordered !== true) return isSameEvent(output, head?.output)
+    return expected.awaitedAbout(output).some((each) => isSameEvent(output, each))
+  }
+
+  /** A late notification changes nothing on the server, so the case continues. */
+  private noteLateness(from: CaseClient, late: ServiceOutput, overtaker: ServiceOutput | undefined): void {
+    this.write(from, late)
+    this.spec.details.note(...explainLateness(this.spec, from, overtaker))
   }
 
   /** WATCHER-35b: it is a detail if a client that has set several watches is notified of one event again. */
@@ -113,7 +181,7 @@ export class OutputComparison {
       return false
     if ([...from.requests.values()].reduce((sum, each) => sum + countWatches(each), 0) < 2) return false
     this.write(from, output)
-    const { rule, code, message, allowed } = unexpectedOutput(this.spec, from, output, head, [])
+    const { rule, code, message, allowed } = unexpectedOutput(this.spec, from, output, head)
     details.note(
       new DeviationError(rule, code, message, allowed, 'a client with several watches gets one event twice'),
     )
@@ -126,8 +194,7 @@ export class OutputComparison {
     return head?.type === 'reply' && output.type === 'reply' && head.reply.xid === output.reply.xid
   }
 
-  /** @param later the client's outputs after this one */
-  private compareOne(from: CaseClient, output: ServiceOutput, later: readonly ServiceOutput[]): void {
+  private compareOne(from: CaseClient, output: ServiceOutput): void {
     const { expected, times } = this.spec
     this.write(from, output)
     const head = expected.first(from.id)
@@ -138,7 +205,7 @@ export class OutputComparison {
     const wrong = head && times.learn(head.output, output)
     if (wrong !== undefined) this.spec.details.note(wrongTimes(wrong.why))
     if (!expected.remove(output) && !this.acceptDetails(from, output))
-      throw unexpectedOutput(this.spec, from, output, head, later)
+      throw unexpectedOutput(this.spec, from, output, head)
     if (output.type !== 'reply' || head?.output.type !== 'reply') return
     const stall = this.cversions.findStall(
       from.requests.get(output.reply.xid),
@@ -162,7 +229,7 @@ export class OutputComparison {
     const fields = findWrongDetails(spec, output, due)
     if (fields === undefined || !spec.expected.remove(due)) return false
     for (const field of fields) {
-      const error = unexpectedOutput(spec, from, output, { ...head, output: due }, [], field)
+      const error = unexpectedOutput(spec, from, output, { ...head, output: due }, field)
       const precise = nameNegativeTimeout(error) ?? blamePart(spec, head.output, field, error)
       if (precise === undefined) spec.details.note(error)
       else spec.details.note(precise, error)
@@ -201,6 +268,9 @@ const isRefusalBehindClosing = (output: ServiceOutput): boolean =>
 /** WATCHER-92: a notification of 3.8 has no zxid. */
 const isAfterClose = ({ client }: CaseClient, zxid: bigint): boolean =>
   zxid === -1n || client.heard('reply').some(({ op, reply }) => op === 'closeSession' && reply.zxid < zxid)
+
+const countNotifications = (outputs: readonly ServiceOutput[]): number =>
+  outputs.filter(({ type }) => type === 'notification').length
 
 function countWatches(request: Asked): number {
   if ('dataWatches' in request) return Object.values(request).filter(Array.isArray).flat().length

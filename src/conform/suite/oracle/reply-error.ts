@@ -7,6 +7,11 @@ export function errorIn({ err, result }: Reply): number {
   return parts.map((each) => (each.op === 'error' ? each.err : 0)).find((each) => each !== 0) ?? err
 }
 
+export function errorOfPart({ result }: Reply, part: number): number {
+  const own = result?.op === 'multi' ? result.results[part] : undefined
+  return own?.op === 'error' ? own.err : ErrorCode.Ok
+}
+
 export const replyAmong = (outputs: readonly ServiceOutput[]): Reply | undefined =>
   outputs.find((each) => each.type === 'reply')?.reply
 

@@ -1,13 +1,14 @@
 /** Diagnoses a missing or unexpected reply or notification for `output-comparison.ts`: chooses the violated rule and the failure's message. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { type ExpectedOutput, explainUnwatched } from '../../../compare/traces/expected-output.js'
-import { isSame, isSameOutput } from '../../../compare/traces/compare-outputs.js'
+import { isSame } from '../../../compare/traces/compare-outputs.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 import type { ParallelSpec } from './parallel-spec.js'
 import { stillOpen } from './still-open.js'
 import { withAnyTime } from './unknown-times.js'
+import { refineMulti } from './wrong-multi.js'
 import { type Listener, missingNotification, unexpectedNotification } from './wrong-notification.js'
 import {
   lateNotification,
@@ -22,7 +23,6 @@ import { isZnodeDetail } from './wrong-details.js'
 
 /**
  * Names the mistake in an `output` that the client `from` has received. `head` is what the spec expects next for it, if anything.
- * @param later the client's outputs after it
  * @param field the wrong field to name; by default the gravest
  */
 export function unexpectedOutput(
@@ -30,7 +30,6 @@ export function unexpectedOutput(
   from: CaseClient,
   output: ServiceOutput,
   head: ExpectedOutput | undefined,
-  later: readonly ServiceOutput[],
   field?: DifferingField,
 ): DeviationError {
   const { expected } = spec
@@ -61,9 +60,7 @@ export function unexpectedOutput(
   if (head.output.type === 'closed')
     return stillOpen(head.rules, `${formatOutput(output)}: the connection has to be closed first`)
   if (head.output.type === 'notification' && (isOther || output.type !== 'notification'))
-    return later.some((each) => isSameOutput(each, head.output))
-      ? deviates(found.why, lateNotification(found.rule))
-      : deviates(found.why, missing(spec, from, head))
+    return deviates(found.why, missing(spec, from, head))
   if (isOvertaking(output, head.output, expected.awaited(from.id)))
     return deviates(found.why, overtaking(operationOf(from, output)))
   if (isRefusal(output) && head.output.type === 'connected' && !isRefusal(head.output))
@@ -85,7 +82,10 @@ export function unexpectedOutput(
           code: `wrong-output ${op} ${output.type} ${head.output.type}`,
           cause: `${nameOf(output, op)} instead of ${nameOf(head.output, op)}`,
         }
-  return deviates(found.why, mistake)
+  if (output.type !== 'reply' || head.output.type !== 'reply' || (field && field.path !== 'err'))
+    return deviates(found.why, mistake)
+  const request = from.requests.get(head.output.reply.xid)
+  return deviates(found.why, refineMulti(mistake, request, output.reply, head.output.reply))
 }
 
 /** The reply to a later request. */
@@ -110,6 +110,27 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
       ? missing(spec, from, head)
       : { rule: unsaid.rule, code: `unanswered ${op}`, cause: `${nameOfOperation(op)} is not answered` }
   return new DeviationError(rule, code, unsaid.why, unsaid.due.map(withAnyTime), cause)
+}
+
+/**
+ * The errors for the next expected output, a notification that has arrived too late. The second is its symptom, by which earlier
+ * baselines and waivers know it.
+ * @param overtaker the output that has come first; undefined for the reply to the suite's own request
+ */
+export function explainLateness(
+  spec: ParallelSpec,
+  from: CaseClient,
+  overtaker: ServiceOutput | undefined,
+): readonly [DeviationError, DeviationError] {
+  const { expected } = spec
+  const { rule, why, due } = overtaker
+    ? expected.mismatch(expected.first(from.id)!, overtaker)
+    : expected.missingBeforeEnd(
+        from.id,
+        `${from.name} gets a notification only after the reply to a later request`,
+      )!
+  const { code, cause } = lateNotification(rule)
+  return [new DeviationError(rule, code, why, due.map(withAnyTime), cause), missingOutput(spec, from)!]
 }
 
 function missing(spec: ParallelSpec, from: CaseClient, { output, rules }: ExpectedOutput): Mistake {

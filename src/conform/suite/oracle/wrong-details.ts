@@ -4,6 +4,7 @@ import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { type DifferingField, differingFields } from '../../../compare/traces/differing-fields.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import type { ParallelSpec } from './parallel-spec.js'
+import { failsInHeader } from './wrong-multi.js'
 
 /** A field of a Stat, or null for empty data. */
 export const isZnodeDetail = ({ path, found, due }: DifferingField): boolean =>
@@ -17,6 +18,10 @@ export function findWrongDetails(
 ): readonly DifferingField[] | undefined {
   if (output.type !== due.type) return undefined
   const fields = differingFields(output, due).filter((each) => !spec.fitsUnknownZxid(each))
+  if (output.type === 'reply' && due.type === 'reply' && failsInHeader(output.reply, due.reply))
+    return noRefusals.has(formatError(output.reply.err))
+      ? undefined
+      : fields.filter(({ path }) => path === 'err' || path === 'zxid')
   const isDetail = (field: DifferingField) => isInformative(field, due) || isOtherRefusal(field, spec)
   return fields.every(isDetail) ? fields : undefined
 }

@@ -1,12 +1,11 @@
 /**
- * Regression detection for `--baseline`: compares a conformance run with earlier JSON reports, so that only changes for the worse
- * fail it.
+ * Regression detection for `--baseline`. A regression is something that worked in an earlier JSON report and fails now, or a crash
+ * that the report doesn't have. Only a regression fails the run.
  *
  * An outcome is `kept` (passed), `broken` (failed) or `skipped`. A `Choice` is an observed behaviour where a rule permits
  * several.
  */
-import { type Case, hasCommand, hasRace, type Step } from '../case.js'
-import { earlierRulesOf } from '../earlier-rules.js'
+import { type Case, hasCommand, hasRace } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 import {
   type Choice,
@@ -22,42 +21,18 @@ import {
   writesOutside,
   exceedsLimit,
 } from '../result.js'
+import type { Part } from '../run-in-parts.js'
+import { isProbe } from '../target/failed-probe.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
+import { CaseHistory, type IsFixed } from './case-history.js'
+import { type EarlierResult, type EarlierRun, failuresOf, type IntermittentFailure } from './earlier-run.js'
 import { findFirstEdition, neededOptionalRequest } from './editions.js'
+import { KnownCrashes } from './known-crashes.js'
 import { KnownFailures } from './known-failures.js'
 import { isLaterSkip, wasUnguarded } from './later-skips.js'
-import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
-import { notReached, wayOf } from '../oracle/deviation.js'
-import { noResumption } from '../target/try-sessions.js'
-
-/** A case in an earlier report. */
-export interface EarlierResult {
-  readonly suite: Suite
-  readonly name: string
-  readonly outcome: Result['outcome']
-  readonly failure: Failure | undefined
-  /** The case's failures after the first. Undefined in reports of releases that ended each case at its first failure. */
-  readonly further?: readonly Failure[] | undefined
-  /** The features without which it ran. */
-  readonly omitted?: readonly string[]
-  /** Reports of earlier releases have only the choices of the whole run. */
-  readonly choices: readonly Choice[]
-  /** Its report has neither behaviours nor codes, so it is older than the skips of `later-skips.ts`. */
-  readonly isFirstFormat?: boolean
-}
-
-export interface EarlierRun {
-  readonly results: readonly EarlierResult[]
-  /** The edition of the suites that wrote the report (`editions.ts`). */
-  readonly edition: number
-  readonly choices: readonly Choice[]
-  readonly behaviours?: BehavioursBySuite
-  /** The id of the variant that it was validated by. */
-  readonly variant?: string | undefined
-  /** It ran with the `--class essential` of a release in which that flag left out cases for clients. */
-  readonly isSelectedByClass?: boolean
-}
+import { ascii, type Failure, failureOf, isSameWay } from './way-of-failing.js'
+import { isCrash, notReached, wayOf } from '../oracle/deviation.js'
 
 /**
  * How a result stands against the baseline: `known`, `worse`, `better`, `new` or `added`. Undefined if there is nothing to say.
@@ -69,13 +44,18 @@ export class Baseline {
   private readonly cases = new Map<string, EarlierResult[]>()
   private readonly choices: readonly Choice[]
   private readonly known: KnownFailures
+  private readonly crashes: KnownCrashes
   /** The latest edition among the earlier runs of each suite. */
   private readonly editions = new Map<Suite | undefined, number>()
 
   constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
     const all = runs.flatMap(({ results }) => results)
-    this.known = new KnownFailures(all.flatMap(failuresOf))
+    this.known = new KnownFailures(
+      all.flatMap(failuresOf),
+      runs.flatMap(({ intermittent = [] }) => intermittent),
+    )
+    this.crashes = new KnownCrashes(runs)
     for (const { edition, results } of runs.toSorted((a, b) => a.edition - b.edition))
       for (const { suite } of results) this.editions.set(suite, edition)
     for (const each of all) {
@@ -85,44 +65,80 @@ export class Baseline {
     }
   }
 
+  get intermittent(): readonly IntermittentFailure[] {
+    return this.known.intermittent
+  }
+
+  /** Orders the cases so that a known fatal one hides no others. */
+  planParts(cases: readonly Case[], suite: Suite): readonly Part[] {
+    return this.crashes.planParts(cases, (each) => this.findEarlier({ suite, case: each }))
+  }
+
   /** The results with their `baseline`. A waived result is never worse. */
   compare(results: readonly Result[], waivers: Waivers, isOfEssential = false): readonly Result[] {
     const made = choicesOf(results)
-    const hasGrown = isOfEssential && this.runs.every(({ isSelectedByClass }) => isSelectedByClass)
-    return results.map((result) => {
-      const earlier = this.findEarlier(result)
-      // Edition 0 has no case, so each one that the baseline lacks counts as added.
-      const edition =
-        hasGrown && earlier.length === 0 && !isProbe(result)
-          ? 0
-          : (this.editions.get(result.suite) ?? Infinity)
-      const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
-      const hasEndedEarly = earlier.length > 0 && earlier.every(({ failure, further }) => failure && !further)
-      // Set after the failure at which the baseline ended this case. The baseline can't know the later failures.
-      let isBeyond = false
-      const compareOne = (each: Result): Result => {
-        const usual =
-          this.known.explain(each, isNew) || this.wasHidden(each, edition)
-            ? known
-            : compareOutcomes(each, earlier, edition)
-        const found =
-          isBeyond && usual !== known ? added('the baseline ended this case at an earlier failure') : usual
-        isBeyond ||= hasEndedEarly && usual === known
-        const isWaived = found?.standing === 'worse' && waiverOf(each, waivers) !== undefined
-        const baseline = this.compareChoices(each, earlier, made, waivers) ?? (isWaived ? undefined : found)
-        return baseline === undefined ? each : { ...each, baseline }
-      }
-      return joinFindings(findingsOf(result).map(compareOne))
-    })
+    const histories = results.map((each) => this.historyOf(each, isOfEssential))
+    const fixed = new Set(histories.flatMap((each) => each.findFixed()).map(wayOf))
+    const isFixed: IsFixed = (earlier) => fixed.has(wayOf(earlier))
+    const comparisons = histories.map((history) =>
+      findingsOf(history.result).map((each) => [each, this.compareOne(each, history, isFixed)] as const),
+    )
+    // A case that an accepted failure prevents is hidden, which is no regression of its own.
+    const prevented = new Set(
+      comparisons
+        .flat()
+        .flatMap(([{ deviation }, found]) => (found?.standing === 'known' ? (deviation?.cause ?? []) : []))
+        .map(notReached),
+    )
+    return comparisons.map((findings, at) =>
+      joinFindings(
+        findings.map(([each, found]) => {
+          const isAccepted =
+            found?.standing === 'worse' &&
+            (waiverOf(each, waivers) !== undefined || prevented.has(each.why ?? ''))
+          const baseline =
+            this.compareChoices(each, histories[at]!.earlier, made, waivers) ??
+            (isAccepted ? undefined : found)
+          return baseline === undefined ? each : { ...each, baseline }
+        }),
+      ),
+    )
   }
 
-  /** A result for each detected behaviour that has changed, unless it is waived. */
-  compareBehaviours(now: BehavioursBySuite, waivers: Waivers): readonly Result[] {
+  /** The baseline's failures that some case now passes and none still has, one for each problem. */
+  findGone(results: readonly Result[]): readonly Failure[] {
+    const histories = results.map((each) => this.historyOf(each, false))
+    // A probe that passes has no result, but the cases that it had prevented now run.
+    const resumed = new Set(
+      histories.flatMap(({ result, earlier }) =>
+        result.outcome === 'skipped' ? [] : earlier.map(({ why }) => why),
+      ),
+    )
+    const ofProbes = [...this.cases.values()]
+      .flat()
+      .flatMap(failuresOf)
+      .filter((each) => !isCrash(each) && resumed.has(notReached(each.cause ?? '')))
+    const remaining = results.flatMap(findingsOf).flatMap(({ deviation }) => deviation ?? [])
+    const fixed = new Map(
+      [...histories.flatMap((each) => each.findFixed()), ...ofProbes].map((each) => [wayOf(each), each]),
+    )
+    const gone = [...fixed.values()].filter(
+      (old) => !remaining.some((now) => isSameWay(old, { ...now, rule: old.rule })),
+    )
+    return [...new Map(gone.map((each) => [each.cause ?? each.why, each])).values()]
+  }
+
+  /**
+   * A result for each detected behaviour that has changed, unless it is waived.
+   * @param hasFixes whether problems of the baseline are gone, which may have distorted the detection
+   */
+  compareBehaviours(now: BehavioursBySuite, waivers: Waivers, hasFixes: boolean): readonly Result[] {
     const changed = suites.flatMap((suite) =>
       changedBehaviours(
         suite,
         now[suite] ?? {},
-        this.runs.map(({ behaviours }) => behaviours?.[suite] ?? {}),
+        this.crashes.hasCutOffProbes ? [] : this.runs.map(({ behaviours }) => behaviours?.[suite] ?? {}),
+        hasFixes,
       ),
     )
     return changed.filter((each) => waiverOf(each, waivers) === undefined)
@@ -138,18 +154,34 @@ export class Baseline {
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
   }
 
-  /** Before edition 8, cases ran concurrently, and their writes hid such a failure in a random part of them. */
-  private wasHidden({ deviation }: Result, edition: number): boolean {
-    return (
-      edition < 8 && deviation !== undefined && couldBeHidden(deviation) && this.known.includes(deviation)
-    )
+  private historyOf(result: Result, isOfEssential: boolean): CaseHistory {
+    const earlier = this.findEarlier(result)
+    const hasGrown = isOfEssential && this.runs.every(({ isSelectedByClass }) => isSelectedByClass)
+    // Edition 0 has no case, so each one that the baseline lacks counts as added.
+    const isOfNoEdition = hasGrown && earlier.length === 0 && !isProbe(result.case)
+    return new CaseHistory(result, earlier, isOfNoEdition ? 0 : (this.editions.get(result.suite) ?? Infinity))
   }
 
-  /** Programs of one generator share a title. Those with the result's own name are the same program. */
-  private findEarlier(result: Result): readonly EarlierResult[] {
+  private compareOne(finding: Result, history: CaseHistory, isFixed: IsFixed): Comparison {
+    const { earlier, edition } = history
+    const { deviation } = finding
+    if (deviation === undefined) return compareOutcomes(finding, history)
+    const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
+    if (this.known.isIntermittent(finding)) return intermittent
+    if (history.recurs(finding) || this.known.explain(finding, isNew)) return known
+    // Before edition 8, cases ran concurrently, and their writes hid such a failure in a random part of them.
+    if (edition < 8 && couldBeHidden(deviation) && this.known.includes(deviation)) return known
+    const wasHidden =
+      history.wasHidden(finding, isFixed) || (isProbe(finding.case) && this.crashes.hasCutOffProbes)
+    if (!isCrash(deviation)) return wasHidden ? further : compareOutcomes(finding, history)
+    if (this.crashes.explains(finding, earlier) || (wasHidden && this.known.includes(deviation))) return known
+    return compareOutcomes(finding, history)
+  }
+
+  /** Programs of one generator share a title, and so do a few written cases. Those with the result's own name are the same case. */
+  private findEarlier(result: CaseInSuite): readonly EarlierResult[] {
     const lists = keysOf(result).map((key) => this.cases.get(key) ?? [])
-    const same =
-      result.case.isGenerated === true ? lists[0]!.filter(({ name }) => name === result.case.name) : []
+    const same = lists[0]!.filter(({ name }) => name === result.case.name)
     return same.length > 0 || (result.case.combination !== undefined && !isSeeded(result))
       ? same
       : lists.flat()
@@ -175,10 +207,10 @@ export class Baseline {
   }
 }
 
-function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edition: number): Comparison {
+/** Compares a result that the baseline's failures don't explain. */
+function compareOutcomes(result: Result, { earlier, failures, edition }: CaseHistory): Comparison {
   const { outcome, why, case: of } = result
   const executed = earlier.filter((each) => each.outcome !== 'skipped')
-  const failures = earlier.flatMap(failuresOf)
   // Earlier releases ran these cases without --destructive.
   if (why === writesOutside || wasUnguarded(result, edition)) return undefined
   // Earlier releases ignored the server's limit.
@@ -194,8 +226,9 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
       )
     // A combination's name says all that it does. Other generated cases differ from run to run.
     const isSameCase = of.combination === undefined ? !isGenerated(of.name) : executed[0]?.name === of.name
-    const hasFailedForIt = why === notReached(noResumption) && failures.length > 0
-    const isLost = wasAlwaysExecuted && !hasFailedForIt && !isBySuite && why !== interrupted && isSameCase
+    // The failure that prevents it now is compared by itself.
+    const neverWorked = why!.startsWith(notReached('')) && failures.length > 0
+    const isLost = wasAlwaysExecuted && !neverWorked && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
   // A seeded random case is never excused, because it is meant to find new failures.
@@ -214,73 +247,42 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
     return worse(`played in the baseline, and now only without ${lost}`)
   const failure = failureOf(result)
   if (failure === undefined)
-    return executed.every((each) => each.outcome === 'broken') && !hasRace(of)
+    return executed.every((each) => each.outcome === 'broken') &&
+      !hasRace(of) &&
+      !failures.every(comesAndGoes)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
-  // A step that the case no longer has can't be compared.
-  const exists = ({ step = '' }: Failure) => of.steps.some((each) => isSameText(step, formatStep(each)))
-  const renamed = earlierRulesOf(result).map((rule) => ({ ...failure, rule }))
-  const ways = [failure, ...renamed, ...(result.deviation!.symptoms ?? [])].map((each) => ({
-    ...each,
-    step: failure.step,
-  }))
-  const recurs = (each: Failure) =>
-    ways.some(
-      (way) => each.rule === way.rule && isSameWay(exists(each) ? each : { ...each, step: undefined }, way),
-    )
-  if (failures.some(recurs)) return known
   // The reply to `create2` showed a wrong Stat under another rule than the tree after a crash does.
   if (hasFewerNeeds && failures.some((each) => wayOf(each) === wayOf(failure))) return known
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
-  const isBefore = (each: Failure) => (findLine(each, of) ?? 0) <= (failure.line ?? Infinity)
-  if (
-    executed.every((run) => failuresOf(run).some((each) => mayNotEndAgain(each, edition) && isBefore(each)))
-  )
-    return added('the baseline ended this case at an earlier failure')
   const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`
   return worse(`failed in another way in the baseline${step}: ${other.rule}: ${other.why}`)
 }
 
-const findLine = ({ step = '' }: Failure, { steps }: Case): number | undefined =>
-  steps.find((each) => isSameText(step, formatStep(each)))?.line
+const comesAndGoes = ({ isIntermittent, code }: Failure): boolean =>
+  isIntermittent === true || code === 'notification-late'
 
 const couldBeHidden = ({ code = '' }: Pick<Failure, 'code'>): boolean =>
   /^(zxid-reused|stale-read|stale-zxid)\b/.test(code)
 
-/** Whether a failure has ended its case in an earlier edition, although the same server can now get further. */
-function mayNotEndAgain(failure: Failure, edition: number): boolean {
-  const { rule, code = '' } = failure
-  if (couldBeHidden(failure)) return edition < 8 && code !== 'zxid-reused error'
-  return edition < 7 && (rule === 'SERVICE-53' || /^wrong-field (refused|getACL) /.test(code))
-}
-
-/** A failed case's deviation, with the step in which it occurred. */
-export function failureOf({ case: { steps }, deviation }: Result): Failure | undefined {
-  if (deviation === undefined) return undefined
-  const step = steps.findLast(({ line }) => line <= (deviation.line ?? 0))
-  const { rule, code, why, allowed, line, cause } = deviation
-  return { rule, code, why, allowed, line, cause, step: step && formatStep(step) }
-}
-
-export const formatStep = ({ text }: Step): string => text.map((line) => line.trim()).join('; ')
-
 const known: Comparison = { standing: 'known', text: 'fails as in the baseline' }
+
+const intermittent: Comparison = { standing: 'known', text: 'is intermittent in the baseline' }
+
+const further: Comparison = { standing: 'known', text: 'gets further than in the baseline', isFurther: true }
 
 const added = (text: string): Comparison => ({ standing: 'added', text })
 
-const isSeeded = ({ case: { name } }: Result): boolean => isGenerated(name) && / of seed \d/.test(name)
+type CaseInSuite = Pick<Result, 'suite' | 'case'>
 
-const failuresOf = ({ failure, further = [] }: EarlierResult) => (failure ? [failure, ...further] : [])
+const isSeeded = ({ case: { name } }: CaseInSuite): boolean => isGenerated(name) && / of seed \d/.test(name)
 
 const worse = (text: string): Comparison => ({ standing: 'worse', text })
 
 const keyOf = (suite: Suite | undefined, title: string): string => `${suite ?? ''} ${ascii(title)}`
 
-const keysOf = ({ suite, case: { name } }: Result) => titlesOf(name).map((title) => keyOf(suite, title))
+const keysOf = ({ suite, case: { name } }: CaseInSuite) => titlesOf(name).map((title) => keyOf(suite, title))
 
 const includes = (choices: readonly Choice[], { rule, text }: Choice): boolean =>
   choices.some((each) => each.rule === rule && ascii(each.text) === ascii(text))
-
-/** A probe has a result only if it fails, so a baseline without it has passed it. */
-const isProbe = ({ case: { file } }: Result): boolean => file.startsWith('src/conform/suite/target/')

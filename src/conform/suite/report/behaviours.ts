@@ -1,7 +1,7 @@
 /** Records the server's auto-detected behaviours in the report. Cases adapt to them and don't fail if one changes, so `baseline.ts` compares them. */
 import { headingOf } from '../scripted-cases.js'
 import type { Result, Suite } from '../result.js'
-import type { Behaviour } from '../target/releases.js'
+import { type Behaviour, behaviourOf } from '../target/releases.js'
 import type { Target } from '../target/target.js'
 
 type Name =
@@ -42,16 +42,24 @@ export function behavioursOf({ settings, keepsWatchesByMode, isGuarded = false }
   return Object.fromEntries(detected.map((name) => [name, all[name] ?? false]))
 }
 
-/** One result for each behaviour that none of the earlier runs had. Reports of earlier releases record none, and so accept any. */
+/** What Apache's current release does. */
+const reference: Behaviours = { ...behaviourOf('3.9'), tellsUnreadable: false }
+
+/**
+ * One result for each behaviour that none of the earlier runs had. Reports of earlier releases record none, and so accept any.
+ * @param hasFixes whether problems of the baseline are gone. A change to the behaviour of Apache 3.9 then counts as a part of the fix
+ */
 export function changedBehaviours(
   suite: Suite,
   now: Behaviours,
   earlier: readonly Behaviours[],
+  hasFixes: boolean,
 ): readonly Result[] {
   return names.flatMap((key) => {
     const before = earlier.flatMap((each) => each[key] ?? [])
     const value = now[key]
     if (value === undefined || before.length === 0 || before.includes(value)) return []
+    if (hasFixes && value === reference[key]) return []
     const name = headings[key]
     const of = headingOf({ name, rules: [name.split(': ')[0]!], file: 'src/conform/suite/target/probe.ts' })
     const text = `${name}: ${wordOf(before[0]!)} in the baseline, ${wordOf(value)} now`

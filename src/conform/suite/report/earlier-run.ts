@@ -1,9 +1,56 @@
 /** Parses the JSON report of a conformance run for `--baseline`, in the format of this release or an earlier one. */
-import { type Choice, interrupted, type Suite, suites } from '../result.js'
-import type { EarlierResult, EarlierRun } from './baseline.js'
-import type { Behaviours } from './behaviours.js'
+import { type Choice, interrupted, type Result, type Suite, suites } from '../result.js'
+import type { Behaviours, BehavioursBySuite } from './behaviours.js'
 import { inferEdition } from './editions.js'
 import type { Failure } from './way-of-failing.js'
+
+/** A case in an earlier report. */
+export interface EarlierResult {
+  readonly suite: Suite
+  readonly name: string
+  readonly outcome: Result['outcome']
+  readonly failure: Failure | undefined
+  /** The case's failures after the first. Undefined in reports of releases that ended each case at its first failure. */
+  readonly further?: readonly Failure[] | undefined
+  /** Why it was skipped. */
+  readonly why?: string | undefined
+  /** The features without which it ran. */
+  readonly omitted?: readonly string[]
+  /** Reports of earlier releases have only the choices of the whole run. */
+  readonly choices: readonly Choice[]
+  /** Its report has neither behaviours nor codes, so it is older than the skips of `later-skips.ts`. */
+  readonly isFirstFormat?: boolean
+}
+
+export interface EarlierRun {
+  readonly results: readonly EarlierResult[]
+  /** The edition of the suites that wrote the report (`editions.ts`). */
+  readonly edition: number
+  readonly choices: readonly Choice[]
+  readonly behaviours?: BehavioursBySuite
+  /** The id of the variant that it was validated by. */
+  readonly variant?: string | undefined
+  /** It ran with the `--class essential` of a release in which that flag left out cases for clients. */
+  readonly isSelectedByClass?: boolean
+  /** The server has survived all probes. Reports before edition 9 don't say. */
+  readonly hasProbed?: boolean
+  readonly outages?: readonly EarlierOutage[]
+  /** The failures that came and went, in this run or in its own baseline. */
+  readonly intermittent?: readonly IntermittentFailure[]
+}
+
+export interface EarlierOutage {
+  readonly isPermanent: boolean
+  /** The names of the cases that were running. */
+  readonly cases: readonly string[]
+}
+
+export interface IntermittentFailure extends Failure {
+  readonly suite: Suite | undefined
+}
+
+export const failuresOf = ({ failure, further = [] }: EarlierResult): readonly Failure[] =>
+  failure ? [failure, ...further] : []
 
 /** The message continues a sentence that begins with the file's name. */
 export class UnusableBaseline extends Error {
@@ -51,6 +98,14 @@ function parseReport(report: Fields): EarlierRun {
     edition: inferEdition(report, isFirstFormat),
     isSelectedByClass: isSelectedByClass(report),
     choices: parseChoices(choices),
+    hasProbed: fieldsOf(target)['hasProbed'] === true,
+    outages: listOf(report['outages'])
+      .map(fieldsOf)
+      .map((each) => ({
+        isPermanent: each['isPermanent'] === true,
+        cases: listOf(each['cases']).map(String),
+      })),
+    intermittent: listOf(report['intermittent']).map(fieldsOf).flatMap(parseIntermittent),
     variant: textOf(fieldsOf(variant)['id']),
     behaviours: Object.fromEntries(
       suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),
@@ -102,10 +157,17 @@ function parseResult(entry: Fields, at: number): EarlierResult {
       ? listOf(entry['further']).flatMap((each) => parseFailure(fieldsOf(each)) ?? [])
       : undefined
   const omitted = listOf(entry['omitted']).map(String)
-  return { suite, name, outcome, failure, further, omitted, choices: parseChoices(entry['choices']) }
+  const why = textOf(entry['why'])
+  return { suite, name, outcome, failure, further, why, omitted, choices: parseChoices(entry['choices']) }
 }
 
-function parseFailure({ rule, code, why, allowed, cause, step }: Fields): Failure | undefined {
+function parseIntermittent(entry: Fields): readonly IntermittentFailure[] {
+  const failure = parseFailure({ why: entry['cause'], ...entry })
+  return failure ? [{ ...failure, suite: suites.find((each) => each === entry['suite']) }] : []
+}
+
+function parseFailure(entry: Fields): Failure | undefined {
+  const { rule, code, why, allowed, cause, step, line, isDetail } = entry
   if (typeof rule !== 'string' || typeof why !== 'string') return undefined
   return {
     rule,
@@ -114,6 +176,10 @@ function parseFailure({ rule, code, why, allowed, cause, step }: Fields): Failur
     allowed: listOf(allowed).map(String),
     cause: textOf(cause),
     step: textOf(step),
+    line: typeof line === 'number' ? line : undefined,
+    isDetail: typeof isDetail === 'boolean' ? isDetail : undefined,
+    laterLines: listOf(entry['laterLines']).map(Number),
+    isIntermittent: entry['isIntermittent'] === true,
   }
 }
 

@@ -6,7 +6,7 @@ import { type Case, isBuiltIn } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
-export const currentEdition = 8
+export const currentEdition = 9
 
 const inMulti = (ops: readonly string[]) => ops.map((op) => `multi ${op}`)
 const creations = ['create', 'create2', 'createContainer', 'createTTL']
@@ -164,6 +164,41 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       ...withKinds('KIND refuses an ACL with a null scheme or a null id', creations),
       'auth right after a handshake proves its identity',
       ...withKinds("a KIND with a read and a write can't be read", ['multi', 'multiRead']),
+    ],
+  ],
+  [
+    9,
+    [
+      'a ping is answered while no other request arrives',
+      "a failed multi keeps a sibling's pending deletion",
+      ...withKinds('KIND refuses an unknown ACL scheme', ['create', 'multi create']),
+      ...withKinds('KIND refuses a missing parent', ['create', 'multi create']),
+      ...withKinds('KIND refuses a client without CREATE', ['create', 'multi create']),
+      ...withKinds('KIND refuses an existing znode', ['create', 'multi create']),
+      ...withKinds('KIND refuses an ephemeral parent', ['create', 'multi create']),
+      ...withKinds('KIND refuses a missing parent', ['delete', 'multi delete']),
+      ...withKinds('KIND refuses a client without DELETE', ['delete', 'multi delete']),
+      ...withKinds('KIND refuses a missing znode', ['delete', 'multi delete']),
+      ...withKinds('KIND refuses an outdated version', ['delete', 'multi delete']),
+      ...withKinds('KIND refuses a znode with a child', ['delete', 'multi delete']),
+      ...withKinds('KIND refuses a missing znode', ['setData', 'multi setData']),
+      ...withKinds('KIND refuses a client without WRITE', ['setData', 'multi setData']),
+      ...withKinds('KIND refuses an outdated version', ['setData', 'multi setData']),
+      'setACL refuses an unknown ACL scheme',
+      'setACL refuses a missing znode',
+      'setACL refuses a client without ADMIN',
+      'setACL refuses an outdated version',
+      'multi check refuses a missing znode',
+      'multi check refuses a client without READ',
+      'multi check refuses an outdated version',
+      ...withKinds('KIND refuses a missing znode', [
+        'exists',
+        'getData',
+        'getChildren',
+        'getChildren2',
+        'getACL',
+      ]),
+      ...withKinds('KIND refuses a client without READ', ['getData', 'getChildren', 'getChildren2']),
     ],
   ],
 ])

@@ -1,5 +1,6 @@
 /**
- * Formats a conformance report as one HTML file. The verdict and the problems that count are visible, and the rest is collapsed.
+ * Formats a conformance report as one HTML file. It opens with the verdict, a grid of the results by subsystem, and the problems that
+ * count. Most of the rest is collapsed.
  *
  * A `Cause` groups the cases that fail in the same way, and a `Problem` is a main cause with its related ones. Its `standing`
  * says whether it fails the run. `text` escapes HTML.
@@ -13,26 +14,22 @@ import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
 import type { Result } from '../result.js'
 import { failsRun } from '../verdict.js'
-import { findStatuses, formatCounts, statusNames } from './case-counts.js'
-import {
-  buildClassTable,
-  buildProblemTable,
-  buildSubsystemTable,
-  formatKnown,
-  type Row,
-} from './scorecard.js'
+import { countStatuses, findStatuses, formatCounts, statusNames } from './case-counts.js'
+import { formatChanges, formatHidden, formatIntermittent } from './format-changes.js'
+import { buildClassTable, buildProblemTable, formatKnown, groupBySubsystem, type Row } from './scorecard.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import {
   countFailures,
   countOutages,
   formatOutage,
   formatReason,
+  formatVerdict,
   shortenSubject,
   standingNames,
 } from './phrases.js'
 import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, type Standing, suitesOf } from './problems.js'
-import { exitCodeOf, otherChanges, type Report } from './report.js'
+import { exitCodeOf, otherChanges, type Report, type Status } from './report.js'
 import { formatVariant } from './variant-summary.js'
 import { suggestWaivers } from '../suggest-waivers.js'
 
@@ -50,6 +47,9 @@ dl{display:grid;grid-template-columns:max-content 1fr;gap:.25rem 1rem;margin:.75
 figure{margin:1rem 0;overflow-x:auto}figure img{background:#fff;border-radius:6px}
 .scores{display:flex;flex-wrap:wrap;gap:1rem 3rem;align-items:start;margin:1rem 0}main>table td:nth-child(2){white-space:nowrap}
 .scores{overflow-x:auto}.scores :is(th,td:not([colspan])){overflow-wrap:normal}th{text-align:left}td,th{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
+.grid td:last-child{width:100%;line-height:.8rem;padding-top:.45rem}.grid th{white-space:nowrap}
+.grid i{display:inline-block;box-sizing:border-box;width:.65rem;height:.65rem;margin-right:2px;border:1px solid var(--line)}
+i.passed{background:var(--good);border-radius:50%}i.failed{background:var(--bad)}.grid i.notReached{border:2px solid var(--warn)}
 `.trim()
 
 /** A longer transcript is folded, except for its end. */
@@ -59,7 +59,7 @@ const maxListed = 150
 const maxTitleLength = 140
 
 export function htmlReport(report: Report): string {
-  const { results, waivers, verdict, subject, variant } = report
+  const { results, waivers, subject, variant } = report
   const problems = findProblems(results, waivers)
   const of = (standing: Standing) => problems.filter((each) => each.standing === standing)
   const folded = (standing: Standing, title: string) =>
@@ -72,14 +72,16 @@ export function htmlReport(report: Report): string {
   return [
     '<!doctype html>',
     `<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">`,
-    `<title>${text(name)}: ${verdict}</title><style>${style}</style></head><body><main>`,
+    `<title>${text(name)}: ${formatVerdict(report)}</title><style>${style}</style></head><body><main>`,
     ...formatHeader(report, name, problems),
     ...of('failing').map((each, at) => formatCard(each, `problem-${at + 1}`)),
     ...[...otherChanges(results)].map(([change, own]) => formatChange(change, own)),
+    ...formatScope(report, problems),
     '<h2>Details</h2>',
     ...folded('tolerated', 'Deviations from a SHOULD, or in new cases'),
     ...folded('known', 'Known from the baseline'),
     ...folded('waived', 'Waived'),
+    ...fold('Hidden rules', formatList(formatHidden(report, true))),
     ...(report.pairs ?? []).flatMap((each) =>
       fold(formatShare(each), [`<p>Not run: ${text(each.notRun.join(', ') || 'none')}</p>`]),
     ),
@@ -93,37 +95,62 @@ export function htmlReport(report: Report): string {
 }
 
 function formatHeader(report: Report, name: string, problems: readonly Problem[]): readonly string[] {
-  const { results, verdict, seconds, variant, isPartial, absent, outages = [] } = report
+  const { results, verdict, seconds, isPartial, absent, outages = [] } = report
   const failing = problems.filter(({ standing }) => standing === 'failing')
   const found = numbered(
     failing.length + otherChanges(results).size,
     absent === undefined ? 'problem' : 'new problem',
   )
   const headings = [
-    `<h1 class="good">Passed: ${verdict}</h1>`,
+    `<h1 class="good">${`Passed: ${formatVerdict(report)}`.replace(': passed', '')}</h1>`,
     `<h1 class="bad">Failed: ${verdict}, ${found}</h1>`,
     '<h1 class="warn">No verdict: incomplete</h1>',
   ] as const
-  const accepted = countFailures(problems.filter(({ standing }) => standing !== 'failing'))
   const notes = [
     ...(isPartial === true ? ['The run ended early.'] : []),
     ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
-    ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
-    ...(report.leftOut === undefined ? [] : [`--quick leaves out ${report.leftOut}.`]),
-    `Tested against edition ${readSpecEdition()} of the spec.`,
-    ...formatVariant(variant),
-    ...formatKnown(problems, report),
   ]
+  const changes = formatChanges(report, problems, true)
   const rows = buildProblemTable(problems, report)
-  const tables = [buildClassTable(report), buildSubsystemTable(report)].map((each) => formatTable(each))
   return [
     headings[exitCodeOf(report)],
     `<p><code>${text(name)}</code> ${formatSuites(results)}</p>`,
     `<p>${formatCounts(report)}, in ${duration(seconds)}.</p>`,
     ...notes.map((line) => `<p>${text(line)}</p>`),
-    `<div class="scores">${tables.join('')}</div>`,
-    ...(rows.length === 0 ? [] : [formatTable(rows, failing)]),
+    formatGrid(report),
+    ...(changes.length === 0 ? [] : [`<pre>${text(changes.join('\n'))}</pre>`]),
+    ...(rows.length === 0 ? [] : ['<h2>Problems</h2>', formatTable(rows, failing)]),
     ...fold(countOutages(outages), formatList(outages.map(formatOutage)), 'warn'),
+  ]
+}
+
+/** One row for each subsystem, with its counts and a mark for each case. The header is the legend. */
+function formatGrid(report: Report): string {
+  const mark = (status: Status) => `<i class="${status}"></i>`
+  const statuses = Object.keys(statusNames) as Status[]
+  const header = statuses.map((each) => `<th>${mark(each)}${statusNames[each]}</th>`).join('')
+  const rows = [...groupBySubsystem(report)].map(([name, own]) => {
+    const counts = countStatuses(own)
+    const marks = statuses.map((each) => mark(each).repeat(counts[each])).join('')
+    return `<tr><td>${text(name)}</td>${statuses.map((each) => `<td>${counts[each]}</td>`).join('')}<td>${marks}</td></tr>`
+  })
+  return `<div class="scores"><table class="grid"><tr><th>subsystem</th>${header}<th>cases</th></tr>${rows.join('')}</table></div>`
+}
+
+function formatScope(report: Report, problems: readonly Problem[]): readonly string[] {
+  const accepted = countFailures(problems.filter(({ standing }) => standing !== 'failing'))
+  const notes = [
+    ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
+    ...formatIntermittent(report),
+    ...(report.leftOut === undefined ? [] : [`--quick leaves out ${report.leftOut}.`]),
+    `Tested against edition ${readSpecEdition()} of the spec.`,
+    ...formatVariant(report.variant),
+    ...formatKnown(problems, report),
+  ]
+  return [
+    '<h2>What the verdict covers</h2>',
+    ...notes.map((line) => `<p>${text(line)}</p>`),
+    `<div class="scores">${formatTable(buildClassTable(report))}</div>`,
   ]
 }
 

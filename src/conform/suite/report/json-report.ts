@@ -4,8 +4,8 @@ import { causesOf } from '../causes.js'
 import { classOf, clauseOf, levelOf } from '../oracle/clauses.js'
 import { choicesOf, findingsOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
-import { failureOf } from './baseline.js'
 import { countStatuses, findStatuses } from './case-counts.js'
+import { listIntermittent } from './changes.js'
 import { scoreClasses } from './class-scores.js'
 import { findConsequence } from './consequences.js'
 import { currentEdition } from './editions.js'
@@ -13,6 +13,7 @@ import { countBySubsystem, findKnownIn } from './scorecard.js'
 import { findMissingFeatures } from './missing-features.js'
 import { countCases, findProblems, suitesOf } from './problems.js'
 import type { Report } from './report.js'
+import { failureOf } from './way-of-failing.js'
 
 export function jsonReport(run: Report): string {
   const {
@@ -44,6 +45,10 @@ export function jsonReport(run: Report): string {
     classes: scoreClasses(run),
     subsystems: countBySubsystem(run),
     problems: listProblems(run),
+    repeats: run.repeats,
+    intermittent: listIntermittent(run).map(({ suite, rule, code, cause }) => ({ suite, rule, code, cause })),
+    gone: run.gone?.map(({ rule, code, why, cause = why }) => ({ rule, code, cause })),
+    hidden: run.hidden,
     outages: outages.map(({ suite, text, isPermanent, cases }) => ({
       suite,
       why: `the server ${text}`,

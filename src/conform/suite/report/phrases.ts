@@ -2,21 +2,66 @@
 import { numbered } from '../../../base/text/format-numbers.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { notOffered } from '../result.js'
+import { scoreClasses } from './class-scores.js'
+import { formatCommand } from './lost-server.js'
+import { findMissingFeatures } from './missing-features.js'
 import type { Problem, Standing } from './problems.js'
-import { otherChanges, type Report, type SuiteOutage } from './report.js'
+import {
+  type ClassScore,
+  exitCodeOf,
+  isThroughClients,
+  otherChanges,
+  type Report,
+  type SuiteOutage,
+} from './report.js'
+
+/** The number of cases, waivers or outages that a list names. */
+export const namesShown = 3
+
+export const limited = (lines: readonly string[], max: number): readonly string[] =>
+  lines.length <= max ? lines : [...lines.slice(0, max), `and ${lines.length - max} more (--json has all)`]
+
+const findEssential = (report: Report): ClassScore | undefined =>
+  isThroughClients(report) ? scoreClasses(report).find((each) => each.class === 'Essential') : undefined
+
+/** The verdict for readers. A run that has left out Essential cases has passed, but doesn't show that the server is conformant. */
+export function formatVerdict(report: Report): string {
+  const isComplete = (findEssential(report)?.missing.length ?? 0) === 0
+  return isComplete ? report.verdict : report.verdict.replace(/^conformant/, 'passed')
+}
+
+/** How many Essential cases have passed, and the command that runs the rest. */
+export function formatEssential(report: Report): readonly string[] {
+  const score = findEssential(report)
+  if (score === undefined) return []
+  const { verdict, passed, failed, notRun, missing } = score
+  const counts = `${passed} of ${numbered(passed + failed + notRun, 'Essential case')} passed`
+  if (missing.length === 0) return [`${counts}; the class Essential is ${verdict}`]
+  const sum = (gaps: typeof missing) => gaps.reduce((all, { cases = 0 }) => all + cases, 0)
+  const prevented = sum(missing.filter(({ remedy }) => remedy === undefined))
+  const runnable = sum(missing) - prevented
+  const launch = report.args?.find((_, at, all) => all[at - 1] === '--launch') ?? 'COMMAND {config}'
+  const lacking = findMissingFeatures(report.results).map(({ feature }) => feature)
+  const obstacles = lacking.length === 0 ? 'failures' : `failures or missing features (${lacking.join(', ')})`
+  const parts = [
+    counts,
+    prevented > 0 && `${obstacles} prevented ${prevented}`,
+    runnable > 0 && `to run ${runnable} more: ${formatCommand(['--launch', launch, '--servers', '3'])}`,
+  ]
+  return [parts.filter(Boolean).join('; ')]
+}
 
 /** The reason for the verdict; undefined if all cases that ran have passed. */
-export function formatReason(
-  { results, requiredFeatures = [] }: Report,
-  problems: readonly Problem[],
-): string | undefined {
+export function formatReason(report: Report, problems: readonly Problem[]): string | undefined {
+  const { results, requiredFeatures = [] } = report
   if (requiredFeatures.length > 0) return `${notOffered} ${requiredFeatures.join(', ')}`
   const [first, ...others] = problems.filter(({ main }) => !main.isExcused)
   // A regression against the baseline that is no violation, such as a newly skipped case.
   const [change] = otherChanges(results).keys()
   if (change !== undefined && first?.standing !== 'failing') return change
   if (first !== undefined) {
-    const rest = others.length === 0 ? '' : `, ${numbered(others.length, 'other problem')} below`
+    const where = exitCodeOf(report) === 0 ? '(--details shows them)' : 'below'
+    const rest = others.length === 0 ? '' : `, ${numbered(others.length, 'other problem')} ${where}`
     return `${first.main.text} (${first.main.rule}). ${first.cost} of ${numbered(results.length, 'case')} affected${rest}`
   }
   if (problems.length > 0) return `no new failures; ${countFailures(problems).join(', ')}`
@@ -28,7 +73,7 @@ export function formatReason(
 export const standingNames: Readonly<Record<Standing, string>> = {
   failing: 'failed',
   tolerated: 'new or deviating from a SHOULD',
-  known: 'as in the baseline',
+  known: 'accepted by the baseline',
   waived: 'waived',
 }
 

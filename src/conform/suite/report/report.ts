@@ -5,9 +5,11 @@ import type { Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
 import type { BehavioursBySuite } from './behaviours.js'
+import type { IntermittentFailure } from './earlier-run.js'
 import type { UntestedParts } from './not-tested.js'
 import type { PairCoverage } from './pair-coverage.js'
 import type { VariantSummary } from './variant-summary.js'
+import type { Failure } from './way-of-failing.js'
 
 export interface Report {
   /** The server under test as its user named it: an address or a command. */
@@ -43,6 +45,14 @@ export interface Report {
   readonly pairs?: readonly PairCoverage[]
   /** With a baseline: the number of its cases that this run lacks. */
   readonly absent?: number
+  /** With a baseline: its problems that no longer occur. */
+  readonly gone?: readonly Failure[]
+  /** With a baseline: its intermittent failures. */
+  readonly intermittent?: readonly IntermittentFailure[]
+  /** With a baseline: the rules that its failures hide. */
+  readonly hidden?: readonly string[]
+  /** With `--repeat`: the number of runs, which is lower if the server was lost. */
+  readonly repeats?: number | undefined
   readonly outages?: readonly SuiteOutage[] | undefined
 }
 
@@ -89,6 +99,10 @@ export function exitCodeOf({ verdict }: Report): 0 | 1 | 2 {
   if (verdict === 'incomplete') return 2
   return verdict === 'not conformant' || verdict === 'worse than the baseline' ? 1 : 0
 }
+
+/** Whether the report is of the server or the ensemble suite, which have the Essential cases. */
+export const isThroughClients = ({ results }: Report): boolean =>
+  results.some(({ suite }) => suite === 'server' || suite === 'ensemble')
 
 /** Results that are worse than the baseline without a deviation, by what has changed: a skipped case, another choice or behaviour. */
 export function otherChanges(results: readonly Result[]): ReadonlyMap<string, readonly Result[]> {

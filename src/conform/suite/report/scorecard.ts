@@ -11,7 +11,7 @@ import { scoreClasses } from './class-scores.js'
 import { formatGaps } from './gaps.js'
 import { findMissingFeatures } from './missing-features.js'
 import type { Problem } from './problems.js'
-import type { Report } from './report.js'
+import type { Report, Status } from './report.js'
 
 /** A row of a table. The first row is the header. */
 export interface Row {
@@ -21,18 +21,19 @@ export interface Row {
   readonly problem?: Problem
 }
 
-/** A case counts for the subsystem of its first rule. */
-export function countBySubsystem(report: Report): Readonly<Record<string, Counts>> {
+/** The statuses of the cases, by subsystem in alphabetical order. A case counts for the subsystem of its first rule. */
+export function groupBySubsystem(report: Report): ReadonlyMap<string, readonly Status[]> {
   const groups = groupBy([...findStatuses(report).entries()], ([at]) => {
     const { combination, rules } = report.results[at]!.case
     return combination ? 'combinations' : (rules[0]?.split('-')[0]!.toLowerCase() ?? 'other')
   })
-  return Object.fromEntries(
-    [...groups.keys()]
-      .sort()
-      .map((name) => [name, countStatuses(groups.get(name)!.map(([, status]) => status))]),
+  return new Map(
+    [...groups.keys()].sort().map((name) => [name, groups.get(name)!.map(([, status]) => status)]),
   )
 }
+
+export const countBySubsystem = (report: Report): Readonly<Record<string, Counts>> =>
+  Object.fromEntries([...groupBySubsystem(report)].map(([name, statuses]) => [name, countStatuses(statuses)]))
 
 export const buildClassTable = (report: Report): readonly Row[] => [
   { cells: ['class', 'verdict', 'passed', 'failed', 'not run', 'covers'] },

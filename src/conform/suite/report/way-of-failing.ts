@@ -4,7 +4,9 @@
  */
 import { createHash } from 'node:crypto'
 import { normalizeSpaces } from '../../../base/text/pasted-text.js'
+import type { Step } from '../case.js'
 import { earlierCodeOf } from '../oracle/failure-code.js'
+import type { Result } from '../result.js'
 
 /** A failure in a JSON report. `why` describes the actual behaviour, and `allowed` the expected one. */
 export interface Failure {
@@ -18,7 +20,34 @@ export interface Failure {
   readonly cause?: string | undefined
   /** The commands at which a case of a `.txt` file has failed. Reports of earlier releases lack them. */
   readonly step?: string | undefined
+  /** Whether the case has continued after it. Reports before edition 9 don't say. */
+  readonly isDetail?: boolean | undefined
+  /** The later lines of the case at which the same detail was wrong. */
+  readonly laterLines?: readonly number[] | undefined
+  /** It has come and gone between the runs of `--repeat`. */
+  readonly isIntermittent?: boolean | undefined
 }
+
+/** A failed case's deviation, with the step in which it occurred. */
+export function failureOf({ case: { steps }, deviation }: Result): Failure | undefined {
+  if (deviation === undefined) return undefined
+  const step = steps.findLast(({ line }) => line <= (deviation.line ?? 0))
+  const { rule, code, why, allowed, line, cause, isDetail = false, laterLines, isIntermittent } = deviation
+  const failure = {
+    rule,
+    code,
+    why,
+    allowed,
+    line,
+    cause,
+    step: step && formatStep(step),
+    isDetail,
+    laterLines,
+  }
+  return isIntermittent === true ? { ...failure, isIntermittent } : failure
+}
+
+export const formatStep = ({ text }: Step): string => text.map((line) => line.trim()).join('; ')
 
 /** @param one the earlier failure */
 export function isSameWay(one: Failure, other: Failure): boolean {

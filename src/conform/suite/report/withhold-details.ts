@@ -3,9 +3,8 @@ import { levelOf } from '../oracle/clauses.js'
 import { notReached } from '../oracle/deviation.js'
 import { findingsOf, type Result } from '../result.js'
 import { isWorse } from '../verdict.js'
-import { formatStep } from './baseline.js'
 import type { Report } from './report.js'
-import { hashText } from './way-of-failing.js'
+import { formatStep, hashText } from './way-of-failing.js'
 
 const placeholder = 'a destructive case failed; only the report on the terminal has the details'
 
@@ -47,10 +46,17 @@ function withoutRequests(result: Result): Result {
  * fields that it prints, and none serializes a whole result.
  */
 function withoutFindings(result: Result, all: readonly Result[]): Result {
-  const { rule, line, code, cause } = result.deviation!
+  const { rule, line, code, cause, isIntermittent } = result.deviation!
   // Cases that this failure prevented quote its cause. The cause must stay, since the report groups them by it.
   const isCited = cause !== undefined && all.some(({ why }) => why === notReached(cause))
   const kept = { ...(isCited && { cause }), ...(code !== undefined && { code: hashText(code) }) }
-  const deviation = { rule, line, why: placeholder, allowed: [], ...kept }
+  const deviation = {
+    rule,
+    line,
+    why: placeholder,
+    allowed: [],
+    ...kept,
+    ...(isIntermittent && { isIntermittent }),
+  }
   return { ...result, level: levelOf(result), deviation, withheld: result.deviation! }
 }

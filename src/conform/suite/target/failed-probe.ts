@@ -1,7 +1,13 @@
 /** Makes a probe's wrong answer the result of a case, which reports, waivers and baselines treat like any other. */
+import type { Case } from '../case.js'
 import type { Deviation } from '../oracle/deviation.js'
 import type { Result } from '../result.js'
 import { headingOf } from '../scripted-cases.js'
+
+const folder = 'src/conform/suite/target/'
+
+/** A probe has a result only if it fails. */
+export const isProbe = ({ file }: Case): boolean => file.startsWith(folder)
 
 /** @param module the probe's file in this folder */
 export function failedProbe(
@@ -14,7 +20,7 @@ export function failedProbe(
   const of = headingOf({
     name: `${rule}: ${title}`,
     rules: [rule],
-    file: `src/conform/suite/target/${module}.ts`,
+    file: `${folder}${module}.ts`,
   })
   return {
     case: of,

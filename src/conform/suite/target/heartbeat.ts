@@ -11,6 +11,7 @@ const maxEvents = 10_000
 export class Heartbeat {
   requests = usualRequests
   private timer: NodeJS.Timeout | undefined
+  private isPaused = false
   /** When a client was last answered, by `performance.now()`. */
   private readonly answered = new WeakMap<Client, number>()
   /** When a client was first seen, or has last pinged. */
@@ -27,7 +28,7 @@ export class Heartbeat {
   start(requests: OwnRequests): void {
     this.requests = requests
     this.timer = setInterval(() => {
-      for (const client of this.clients) {
+      for (const client of this.isPaused ? [] : this.clients) {
         void this.beat(client).catch(() => {})
         this.keepAlive(client)
       }
@@ -36,6 +37,18 @@ export class Heartbeat {
 
   stop(): void {
     clearInterval(this.timer)
+  }
+
+  /** Sends nothing during the work, which gets a time limit that the suite's sessions survive. */
+  async pauseDuring<T>(work: (limit: number) => Promise<T>): Promise<T> {
+    const timeOut = Math.min(...this.clients.map(({ response }) => response!.timeOut))
+    this.isPaused = true
+    try {
+      return await work((2 * timeOut) / 3)
+    } finally {
+      this.isPaused = false
+      for (const client of this.clients) this.forgetSilence(client)
+    }
   }
 
   /** Whether a server answers: within the reply timeout, counted from when it last did. */

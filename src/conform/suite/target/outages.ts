@@ -7,6 +7,7 @@ import { NoAnswer } from '../ask-within.js'
 import type { Case } from '../case.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import { type Failure, outage, type TargetServers } from './target-servers.js'
+import { ReadWriteLock, Turn } from './turns.js'
 
 /** The target has stopped serving, although no case has stopped it. */
 export interface Outage extends Failure {
@@ -41,7 +42,7 @@ export class Outages {
     private readonly onOutage?: (outage: Outage) => void,
   ) {}
 
-  /** Reports an outage. One that doesn't recur fails no case, and would otherwise go unnoticed. */
+  /** Reports an outage. One that doesn't recur is blamed on no case, and still fails the run. */
   record(failure: Failure): void {
     const cases = this.stoppedCases ?? [...this.running]
     this.suspects = cases.length
@@ -53,7 +54,7 @@ export class Outages {
    * @param isFine whether the result shows a running target, so that no check is needed
    */
   async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<WorkOutcome<T>> {
-    const { first, failure, wasOverloaded } = await this.during('together', of, async () => {
+    const { first, failure, wasOverloaded } = await this.together(of, async () => {
       const [before, stops] = [this.outageCount, this.stopCount]
       const attempting = attempt(work)
       this.load.add(attempting)
@@ -74,12 +75,25 @@ export class Outages {
     return this.runAlone(repeat, isFine, of)
   }
 
-  /** The same without other work at the same time. */
-  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<WorkOutcome<T>> {
-    return this.during('alone', of, async () => {
+  /** The same without other work at the same time, unless the work leaves its turn while it waits. */
+  async runAlone<T>(
+    work: (turn: Turn) => Promise<T>,
+    isFine: (value: T) => boolean,
+    of?: Case,
+  ): Promise<WorkOutcome<T>> {
+    const turn = new Turn(
+      () => this.acquire(of),
+      () => this.servers.areCommitting(),
+    )
+    await turn.take()
+    try {
       for (let times = 1; ; times++) {
-        const found = await attempt(work)
+        const before = this.outageCount
+        const found = await attempt(() => work(turn).finally(() => turn.take()))
         if ('value' in found && isFine(found.value)) return found
+        // Other work has crashed the target while this work was waiting.
+        if (this.outageCount !== before && this.lost !== undefined) return { failure: this.lost }
+        if (this.outageCount !== before && times < maxAttempts) continue
         const stops = this.stopCount
         const failure = this.lost ?? (await this.check())
         // The backlog of earlier work has kept it from beginning.
@@ -90,16 +104,33 @@ export class Outages {
         // Work that couldn't begin didn't crash the target. Earlier work did, with a delay.
         if (this.lost !== undefined || times === maxAttempts) return { failure }
       }
+    } finally {
+      turn.leave()
+    }
+  }
+
+  private together<T>(of: Case | undefined, work: () => Promise<T>): Promise<T> {
+    return this.lock.together(async () => {
+      const end = await this.begin(of)
+      return work().finally(end)
     })
   }
 
-  private during<T>(mode: 'together' | 'alone', of: Case | undefined, work: () => Promise<T>): Promise<T> {
-    return this.lock[mode](async () => {
-      while (this.stoppedCases !== undefined) await this.runningCheck
-      if (of === undefined) return work()
-      this.running.add(of)
-      return work().finally(() => this.running.delete(of))
-    })
+  private async acquire(of: Case | undefined): Promise<() => void> {
+    const release = await this.lock.acquire()
+    const end = await this.begin(of)
+    return () => {
+      end()
+      release()
+    }
+  }
+
+  /** Counts a case as running, until the returned function is called. */
+  private async begin(of: Case | undefined): Promise<() => void> {
+    while (this.stoppedCases !== undefined) await this.runningCheck
+    if (of === undefined) return () => {}
+    this.running.add(of)
+    return () => void this.running.delete(of)
   }
 
   /** Runs a health check, and returns the failure, if any. Afterwards the target serves again or is {@link lost}. */
@@ -147,30 +178,4 @@ async function attempt<T>(work: () => Promise<T>): Promise<Attempt<T>> {
 function valueOf<T>(found: Attempt<T>): WorkOutcome<T> {
   if ('value' in found) return found
   throw found.error
-}
-
-/** A readers-writer lock: exclusive work waits for all running work, and later work waits for it. */
-class ReadWriteLock {
-  private readonly readers = new Set<Promise<unknown>>()
-  private last: Promise<unknown> = Promise.resolve()
-
-  async together<T>(work: () => Promise<T>): Promise<T> {
-    for (let last: unknown; last !== this.last;) {
-      last = this.last
-      await last
-    }
-    const doing = work()
-    this.readers.add(doing)
-    try {
-      return await doing
-    } finally {
-      this.readers.delete(doing)
-    }
-  }
-
-  alone<T>(work: () => Promise<T>): Promise<T> {
-    const doing = this.last.then(() => Promise.allSettled([...this.readers])).then(work)
-    this.last = doing.catch(() => {})
-    return doing
-  }
 }

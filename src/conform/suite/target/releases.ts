@@ -1,9 +1,13 @@
 /** The differences between Apache 3.8 and 3.9 that clients can see. `probe.ts` detects each on the server under test, and the oracle then expects it. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode, openAcl, Perms, type Request, WatcherType } from '../../../../spec/vocabulary/index.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
+import type { Client } from '../../../client/recording-client.js'
 import { askWithin } from '../ask-within.js'
+import { maxNotificationDelay } from '../oracle/output-comparison.js'
 import { creation } from '../suite-root.js'
 import { connect, disconnect } from '../suite-sessions.js'
+import { holdsWithin } from '../wait-until.js'
 import type { Address, Feature } from './target.js'
 
 /** The release whose behaviour the target follows. */
@@ -80,12 +84,17 @@ export async function detectBehaviour(
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead
     : (await ask({ op: 'exists', path: `${path}/hidden`, watch: false })).err === ErrorCode.NoAuth
-  const missed = { relativeZxid: 0n, dataWatches: [], existWatches: [`${path}/hidden`], childWatches: [] }
-  if (!isMissing('setWatches')) await ask({ op: 'setWatches', ...missed })
+  if (!isMissing('setWatches')) {
+    await ask(creation(`${path}/readable`))
+    const existWatches = [`${path}/hidden`, `${path}/readable`]
+    await ask({ op: 'setWatches', relativeZxid: 0n, dataWatches: [], existWatches, childWatches: [] })
+    await awaitNotification(client, `${path}/readable`)
+  }
   const part = { op: 'create2', path: `${path}/part`, data, acl: openAcl, flags: 0 } as const
   const { result } = isMissing('multi', 'create2') ? {} : await ask({ op: 'multi', ops: [part] })
   const local = [{ perms: Perms.ALL, id: { scheme: 'ip', id: '::1' } }]
   const { err: refusal } = await ask(creation(`${path}/local`, '', local))
+  if (!isMissing('exists', 'watches')) await fireLastWatch(client, `${path}/sentinel`, replyTimeout)
   await disconnect(client)
   const heardOf = (at: string) =>
     client.heard('notification').filter(({ notification: { event } }) => event.path === at)
@@ -115,9 +124,32 @@ export async function notifiesOfUnreadable(
   const client = await connect(address, undefined, replyTimeout)
   await askWithin(client, { op: 'exists', path, watch: true }, replyTimeout)
   await askWithin(client, creation(path, '', hidden), replyTimeout)
+  await fireLastWatch(client, `${path}-sentinel`, replyTimeout)
   await disconnect(client)
-  return client.heard('notification').length > 0
+  return hasHeardOf(client, path)
 }
+
+const hasHeardOf = (client: Client, path: string): boolean =>
+  client.heard('notification').some(({ notification }) => notification.event.path === path)
+
+/**
+ * Fires one more watch and waits for it, so that the detected behaviour of a server with late notifications doesn't depend on chance.
+ * @param path a znode that doesn't exist yet
+ */
+async function fireLastWatch(client: Client, path: string, replyTimeout: number): Promise<void> {
+  await askWithin(client, { op: 'exists', path, watch: true }, replyTimeout)
+  await askWithin(client, creation(path), replyTimeout)
+  await awaitNotification(client, path)
+}
+
+/** If a notification is late, earlier ones may arrive even after it. */
+async function awaitNotification(client: Client, path: string): Promise<void> {
+  if (hasHeardOf(client, path)) return
+  if (await holdsWithin(() => hasHeardOf(client, path), maxNotificationDelay)) await sleep(reorderTime)
+}
+
+/** In milliseconds. */
+const reorderTime = 300
 
 /** WIRE-54: whether a `check` outside a multi is refused, which a server of either release may do. */
 export async function refusesCheck(address: Address, path: string, replyTimeout: number): Promise<boolean> {

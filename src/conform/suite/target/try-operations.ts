@@ -78,10 +78,11 @@ const expected: readonly Feature[] = [
   ...(['getChildren2', 'sync', 'getACL', 'setACL', 'auth', 'multi', 'setWatches'] as const),
 ]
 
-/** Features that the suite itself needs, or by which it recognizes variants. */
+/** Features that the suite itself needs, or by which it detects behaviours. They are tried whichever cases are selected. */
 const own: readonly Feature[] = [
-  ...(['ping', 'exists', 'getData', 'getChildren', 'delete'] as const),
+  ...(['ping', 'exists', 'getData', 'getChildren', 'delete', 'setACL'] as const),
   ...(['ttl', 'persistentWatches', 'whoAmI'] as const),
+  ...(['setData', 'removeWatches', 'setWatches', 'multi', 'create2'] as const),
 ]
 
 export interface OperationTrials {
