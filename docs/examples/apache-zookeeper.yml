@@ -29,7 +29,7 @@ jobs:
           path: zoospec
           repository: ${{ env.ZOOSPEC_REPOSITORY }}
           ref: ${{ env.ZOOSPEC_REF }}
-      - uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         id: baseline
         with:
           path: baseline.json
@@ -42,7 +42,7 @@ jobs:
         with:
           path: base
           ref: ${{ env.BASE }}
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           java-version: 17
           distribution: temurin
@@ -66,7 +66,7 @@ jobs:
         if: steps.baseline.outputs.cache-hit != 'true'
         # The base has known failures, so its exit code is 1.
         run: sh conform.sh base --json > baseline.json || test $? = 1
-      - uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         if: steps.baseline.outputs.cache-hit != 'true'
         with:
           path: baseline.json
@@ -74,7 +74,7 @@ jobs:
       - name: Test the change
         if: github.event_name == 'pull_request'
         run: sh conform.sh change --baseline baseline.json --waive docs/waivers/apache-3.9.6-timing.txt --html conformance.html
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:
           name: conformance

@@ -1,4 +1,5 @@
 /** Validates the options of `connect`, which are often part of a program's whole configuration. */
+import { isBytes } from '../base/collections/copy-bytes.js'
 import { amongOthers, flag, optionProblem, type OptionKind, signal } from './check-options.js'
 
 const object: OptionKind = {
@@ -13,7 +14,7 @@ const wholeNumber = (unit: string): OptionKind => ({
     ['number', 'string'].includes(typeof value) && Number(value) >= 1 && Number(value) <= 0x7fff_ffff,
 })
 
-const isData = (value: unknown): boolean => typeof value === 'string' || value instanceof Uint8Array
+const isData = (value: unknown): boolean => typeof value === 'string' || isBytes(value)
 
 const identities: OptionKind = {
   text: "a list, such as [{ scheme: 'digest', credentials: 'user:password' }]",
@@ -29,7 +30,7 @@ const session: OptionKind = {
   text: '{ id, password }, as client.session has them',
   is: (value) => {
     const { id, password } = (value ?? {}) as Partial<Record<string, unknown>>
-    return typeof id === 'bigint' && password instanceof Uint8Array
+    return typeof id === 'bigint' && isBytes(password)
   },
 }
 

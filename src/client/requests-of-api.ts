@@ -1,5 +1,6 @@
 /** Turns calls of the API into requests (CLIENT-29), and refuses what no server takes. */
 import { CreateMode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
+import { isBytes } from '../base/collections/copy-bytes.js'
 import { pathProblem } from '../core/tree/paths.js'
 import type { Acl, Creation, Data, Operation } from './client-types.js'
 import {
@@ -38,7 +39,7 @@ export function relative(path: string, chroot: string): string {
 
 export function bytesOf(data: Data, operation: string, path: string): Uint8Array {
   if (typeof data === 'string') return Buffer.from(data)
-  if (data instanceof Uint8Array) return data
+  if (isBytes(data)) return data
   const hint = `data is a string or a Uint8Array, not ${typeof data}`
   throw new ZooKeeperError('BadArguments', operation, { path, hint })
 }

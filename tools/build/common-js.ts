@@ -14,5 +14,7 @@ export const commonJs = {
   supported: { 'dynamic-import': false },
   // The modules pass their URL only to `createRequire`, which also accepts a path.
   define: { 'import.meta.url': '__filename' },
+  // Jest's environment for browsers lacks these two globals.
+  banner: { js: "'use strict'\nconst { TextDecoder, TextEncoder } = require('node:util')" },
   logLevel: 'warning',
 } as const satisfies BuildOptions

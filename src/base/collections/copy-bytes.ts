@@ -47,3 +47,7 @@ export function copyRange(from: Buffer, start: number, length: number, to: Uint8
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
+
+/** Unlike `instanceof`, this also recognizes a Buffer where `Uint8Array` is another context's, as under jsdom. */
+export const isBytes = (value: unknown): value is Uint8Array =>
+  ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array'

@@ -67,7 +67,8 @@ function areReal<Handle>(set: (action: () => void) => Handle, clear: (handle: Ha
   const handle = set(() => {})
   const isCounted = count() > before
   clear(handle)
-  return isCounted && count() === before
+  // The timers of jsdom wrap real ones, but return a number, which has no `unref`.
+  return isCounted && count() === before && typeof handle === 'object'
 }
 
 export const { setTimeout, setInterval, clearTimeout, clearInterval }: Timers =
@@ -93,8 +94,10 @@ const clockOfTicks = (): FakeClock | undefined => (process.nextTick as { clock?:
 export const nextTick: (action: () => void) => void =
   clockOfTicks() === undefined ? process.nextTick : (action) => void Promise.resolve().then(action)
 
-/** Milliseconds since the process started. Sinon replaces the object's method, but not its prototype's. */
-export const elapsed = (Object.getPrototypeOf(performance) as typeof performance).now.bind(performance)
+/** Milliseconds since the process started. Sinon replaces the object's method, but not its prototype's. Bun has only the former. */
+export const elapsed = (
+  (Object.getPrototypeOf(performance) as Partial<typeof performance>).now ?? performance.now
+).bind(performance)
 
 /** Milliseconds since 1970. A new context has a `Date` of its own. */
 export const timeOfDay = /^function now\(\) \{\s+\[native code\]/.test(String(Date.now))

@@ -139,7 +139,7 @@ function identitiesOf(
 ): readonly Id[] {
   const [scheme = '', credentials, ...more] = authorization.split(' ')
   if (more.length > 0) return []
-  const auth = credentials === undefined ? null : new TextEncoder().encode(credentials)
+  const auth = credentials === undefined ? null : Buffer.from(credentials)
   return state.authenticate(scheme, auth, [{ scheme: 'ip', id: address }, ...identities]) ?? []
 }
 

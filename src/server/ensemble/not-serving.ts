@@ -8,8 +8,6 @@ import { detectNonClient } from '../../core/wire/foreign-protocol.js'
 import type { Inbound, Listener, TlsProtection } from '../outside.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 
-const text = new TextEncoder()
-
 /** ENSEMBLE-63: milliseconds for which clients wait for the next leader. */
 const gracePeriod = 1000
 /** Bytes that a waiting client may send: its handshake, and a few requests. */
@@ -77,7 +75,7 @@ export class IdleInbound implements Inbound {
       return
     }
     this.waiting.delete(id)
-    this.listener.send(id, text.encode(this.answer(word)))
+    this.listener.send(id, Buffer.from(this.answer(word)))
     this.listener.close(id)
   }
 

@@ -10,7 +10,6 @@ import { listings } from './listings.js'
 
 /** Apache sends a word's answer in chunks of so many characters, and counts each as a packet. */
 const wordPacket = 8192
-const encoder = new TextEncoder()
 
 export class WordAnswers {
   private readonly inProgress = new Map<Client, Iterator<string, undefined>>()
@@ -93,6 +92,6 @@ export class WordAnswers {
   /** WIRE-17: not a frame: the text as it is. */
   private send(connection: Client, text: string) {
     for (let counted = 0; counted < text.length; counted += wordPacket) this.context.sent(connection)
-    return this.context.parts.transport.send(connection.id, encoder.encode(text), true)
+    return this.context.parts.transport.send(connection.id, Buffer.from(text), true)
   }
 }
