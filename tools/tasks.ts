@@ -147,6 +147,10 @@ export const fromSources: Readonly<Record<string, Task>> = {
     command: tool('generate/renew-deviations'),
   },
   'bytes-page': { about: 'the pages that show bytes', command: tool('generate/renew-bytes-page') },
+  commands: {
+    about: 'docs/commands.md, from each command’s help',
+    command: tool('generate/renew-commands-page'),
+  },
   edition: {
     about: "the spec's edition, if a requirement has changed",
     command: tool('generate/spec-editions'),

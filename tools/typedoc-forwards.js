@@ -53,7 +53,7 @@ export function load(application) {
         page === 'source.html' ? textPage(heading, text) : forwardingPage(`../../${page}`, { section }),
       )
     }
-    write('authentication', forwardingPage('../../more-diagrams.html', { section: 'authentication' }))
+    write('authentication', forwardingPage('../../diagrams.html', { section: 'authentication' }))
     for (const guide of forwardedGuides.filter(({ section }) => section !== undefined))
       write(guide.section, forwardingPage(`../../${guide.to}.html`, guide))
   })

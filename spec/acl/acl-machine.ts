@@ -32,7 +32,7 @@ export interface AclContext extends Client {
 }
 
 export type AclEvent =
-  /** Has a client with these identities one of these permissions? */
+  /** Does a client with these identities have one of these permissions? */
   | { readonly type: 'JUDGE'; readonly acl: readonly Acl[]; readonly perms: number }
   /** Is this ACL valid? */
   | { readonly type: 'GIVE'; readonly acl: readonly AskedAcl[] | null }

@@ -42,7 +42,7 @@ const config = {
       description: 'it was sent the new epoch',
       on: {
         WAIT: { target: 'waiting', description: 'it accepts early', meta: { rule: 'BROADCAST-28' } },
-        // After discovery no learner waits.
+        // Once a quorum has accepted the epoch, a learner is synchronized without waiting for others.
         SYNCHRONIZE: {
           target: 'synchronizing',
           description: 'it accepts, and a quorum has accepted',
@@ -91,7 +91,7 @@ const config = {
         },
       },
     },
-    // It serves; its acknowledgements are those of proposals (BROADCAST-54).
+    // The learner serves clients. From now on, each of its ACKs refers to a proposal (BROADCAST-54).
     uptodate: { description: 'it serves clients' },
   },
 } as const

@@ -8,7 +8,7 @@ import type { Verb, VerbModule } from './verb.js'
 
 const syntax = defineSyntax({
   usage: 'completion bash|zsh',
-  about: `Prints a script with which your shell completes verbs, flags and files of zoospec. To load it in the current shell:
+  about: `Prints a script with which your shell completes commands, flags and files of zoospec. To load it in the current shell:
   source <(zoospec completion bash)
 To load it in every shell, add that line to ~/.bashrc. For zsh, use ~/.zshrc and \`zoospec completion zsh\`.`,
   positional: { max: 1 },

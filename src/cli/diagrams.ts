@@ -13,10 +13,10 @@ import { unexpected } from './usage.js'
 export const syntax = defineSyntax({
   usage: 'diagrams --out DIR [--format FORMAT] [--only NAME]',
   about:
-    'Draws every state machine of spec and implementation: states, and transitions with event, guard, actions and rules. With svg, it also writes the posters and overviews in plain words.',
+    'Draws every state machine of the spec and of the server, with the event, guard, actions and rules of each transition. In the format svg, it also writes the simpler diagrams that describe the transitions in plain words.',
   flags: {
     out: flag.required(
-      flag.outputFolder('folder for the files; created if it is missing'),
+      flag.outputFolder('the directory for the files, which is created if it is missing'),
       'diagrams needs --out DIR',
     ),
     format: flag.choice(
@@ -25,7 +25,7 @@ export const syntax = defineSyntax({
       formats,
       { default: 'svg' },
     ),
-    only: flag.text('NAME', 'draw one machine or poster, such as spec-session or poster-session'),
+    only: flag.text('NAME', 'draw only one diagram, such as spec-session or poster-session'),
   },
 })
 

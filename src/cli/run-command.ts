@@ -41,11 +41,11 @@ export async function runCommand(args: readonly string[], write: (text: string) 
 
 function unknownVerb(args: readonly string[]): UsageError {
   const [first = ''] = args
-  if (first.startsWith('-')) return new UsageError(`unknown flag ${first}; flags follow the verb`)
+  if (first.startsWith('-')) return new UsageError(`unknown flag ${first}; flags follow the command`)
   const names = verbs.map(({ name }) => name)
   const begun = names.find((name) => name.startsWith(`${first} `))
   const meant = begun ?? nearest(first, names)
-  return new UsageError(`unknown verb ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`)
+  return new UsageError(`unknown command ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`)
 }
 
 function version(): string {

@@ -24,7 +24,7 @@ const groups = {
   'Validate a protocol change': [
     verb(
       'check',
-      'explore every state of the spec or of a change, and check the invariants',
+      'search the spec, or a change of it, for a state that violates a rule',
       () => import('./check/check-verb.js'),
     ),
     verb(
@@ -40,7 +40,7 @@ const groups = {
     verb('diff', 'compare two versions of the spec', () => import('./diff/diff-verb.js')),
     verb(
       'mutate',
-      'mutate the spec, and list the mutants that its invariants miss',
+      'put small bugs into the spec, and list those that the checker misses',
       () => import('./mutate/mutate-verb.js'),
     ),
   ],
@@ -114,7 +114,7 @@ const groups = {
     ),
   ],
   'Set up': [
-    verb('completion', 'complete verbs and flags in your shell', async () =>
+    verb('completion', 'complete commands and flags in your shell', async () =>
       (await import('./completion.js')).completionOf(verbs),
     ),
   ],
@@ -147,5 +147,5 @@ export function overview(): string {
   const lists = Object.entries(groups).map(
     ([title, some]) => `${title}:\n${some.map(rowOf).join('')}${formatExample(title)}`,
   )
-  return `usage: zoospec <verb> [...]\n\n${lists.join('\n')}\nzoospec <verb> --help shows a verb's arguments.\n`
+  return `usage: zoospec <command> [...]\n\n${lists.join('\n')}\nzoospec <command> --help explains one command.\n`
 }

@@ -253,7 +253,7 @@ function machineFigures(subsystem: string, sources: SiteSources, links: SiteLink
 }
 
 const referenceLegend = `<details class="key"><summary>How to read the drawings</summary>
-<p>A poster has a plain phrase for each arrow. These drawings show the same machines with everything that they do:</p>
+<p>The diagrams above describe each transition in plain words. The following ones show the same machines with their events, conditions and actions:</p>
 <dl>
 <dt><b>EVENT</b> <i>#2</i></dt><dd>the event that starts a transition; the first of several whose condition holds is taken</dd>
 <dt class="guard">[isQuorum]</dt><dd>its condition</dd>

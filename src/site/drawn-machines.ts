@@ -58,7 +58,7 @@ export const fold = (summary: string, content: string, isOpen = false): string =
   `<details class="fold"${isOpen ? ' open' : ''}><summary>${summary}</summary>\n\n${content}\n\n</details>`
 
 export const foldPoster = (title: string, content: string): string =>
-  fold(`Poster: ${escape(title)}`, content)
+  fold(`Full diagram: ${escape(title)}`, content)
 
 /** Each machine as Mermaid and as xstate's JSON, by its address on the site. */
 export const machineFiles = (): readonly (readonly [address: string, text: string])[] =>

@@ -37,7 +37,11 @@ const uses: readonly Card[] = [
   ],
   ['Write a server', 'writing-a-server.html', 'From the tree and its sessions to election and broadcast.'],
   ['Import modules', 'importing.html', 'A client, a server for your tests, and the machines themselves.'],
-  ['How ZooKeeper lost data', 'lost-writes.html', 'Its worst bugs, with films and advice.'],
+  [
+    'How ZooKeeper lost data',
+    'deviations.html#how-zookeeper-lost-data',
+    'Its worst bugs, with animations and advice for operators.',
+  ],
 ]
 
 const cards = (all: readonly Card[]): string =>
@@ -68,14 +72,14 @@ export function homePage(
 ${doors.map(([who, address]) => `<a href="${address}">${who}</a>`).join('\n')}
 </nav>
 </div>
-<div id="watch" data-diagrams="${diagrams.join(' ')}"><noscript><div class="still" tabindex="0"><img src="preview.png" alt="A still of the film: servers with their leader, their logs, and messages between them"></div><p>The film needs JavaScript to play.</p></noscript></div>
+<div id="watch" data-diagrams="${diagrams.join(' ')}"><noscript><div class="still" tabindex="0"><img src="preview.png" alt="A still of the animation: servers with their leader, their logs, and messages between them"></div><p>The animation needs JavaScript to play.</p></noscript></div>
 <h2 id="uses">What you can do with zoospec</h2>
 ${cards(uses)}
 <h2 id="getting-started">Getting started</h2>
 <p>In a clone of zoospec, with Node.js 20.19 or newer, install it and start a server on 127.0.0.1:2181:</p>
 <pre tabindex="0"><code>npm ci &amp;&amp; npm start</code></pre>
 <h2 id="diagrams">Five state machines</h2>
-<p>A server consists of five state machines around <a href="tree.html">the tree</a>. Each has a page with its posters and rules, and <a href="diagrams.html">Diagrams</a> shows them together.</p>
+<p>A server consists of five state machines around <a href="tree.html">the tree</a>. Each has a page with its diagrams and rules, and <a href="diagrams.html">Diagrams</a> shows them together.</p>
 ${cards(machines)}
 <div class="drawings">${poster}</div>
 <h2 id="try-it">Try it</h2>

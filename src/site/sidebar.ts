@@ -26,14 +26,12 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
         'if-you-know-raft',
         'if-you-run-zookeeper',
         'log-messages',
-        'more-diagrams',
-        'exploring',
         'shell',
       ],
     },
     {
       title: 'Bugs and findings',
-      pages: ['lost-writes', 'deviations', 'known-bugs', 'findings', 'client-libraries', 'tla'],
+      pages: ['deviations', 'known-bugs', 'findings', 'client-libraries', 'tla'],
     },
   ],
   Rules: [
@@ -44,7 +42,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
       pages: ['quorum', 'ensemble', 'answers', 'reconfiguration', 'restoration', 'files', 'proof'],
     },
     { title: 'Recipes', pages: ['recipes', ...recipes] },
-    { title: 'Reference', pages: ['bytes', 'file-bytes', 'packets', 'traceability'] },
+    { title: 'Reference', pages: ['commands', 'bytes', 'file-bytes', 'packets', 'traceability'] },
   ],
   Guides: [
     {
@@ -54,7 +52,6 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
         'configuration',
         'security',
         'admin',
-        'metrics',
         'backup',
         'upgrading',
         'changing-members',
@@ -79,12 +76,12 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       title: 'Implement and test',
-      pages: ['writing-a-client', 'writing-a-server', 'testing-a-client', 'testing-a-server', 'spec-traces'],
+      pages: ['writing-a-client', 'writing-a-server', 'testing-a-client', 'testing-a-server'],
     },
     {
       title: 'Inside zoospec',
       pages: [
-        'how-zoospec-is-tested',
+        'architecture',
         'inside-server',
         'inside-check',
         'inside-conform',
@@ -96,7 +93,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
 }
 
 const titles = new Map<string, string>([
-  ['index.html', 'Films'],
+  ['index.html', 'Animations'],
   ['api/index.html', 'API'],
   ...sitePages.map(({ name, title }) => [name, title] as const),
   ...programPages.map(({ name, title }) => [`${name}.html`, title] as const),

@@ -1,6 +1,5 @@
 /** Maps the links of a page to the site: to another page, to a file's source, or to an external address. */
 import { posix } from 'node:path'
-import { mainSubsystems } from './drawn-machines.js'
 import { scenarioFilm } from './scenario-links.js'
 import { sitePages } from './site-pages.js'
 
@@ -38,7 +37,7 @@ export function siteLink(href: string, from: string, links: SiteLinks): string |
   const [, folder, drawn] = /^docs\/(machines|diagrams)\/(.*)\.md$/.exec(file) ?? []
   if (folder === 'diagrams') return `machines/${drawn}.mmd`
   if (folder === 'machines' && drawn === 'README') return 'diagrams.html'
-  if (folder === 'machines') return `${mainSubsystems.includes(drawn!) ? '' : 'more-'}diagrams.html#${drawn}`
+  if (folder === 'machines') return `diagrams.html#${drawn}`
   // Files with steps open as a film, or in the explorer at a step.
   if (isWalked(file)) {
     const name = posix.basename(file)

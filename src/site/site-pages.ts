@@ -48,14 +48,12 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['if-you-know-raft', 'If you know Raft'],
   ['if-you-run-zookeeper', 'If you run ZooKeeper'],
   ['log-messages', 'Apache’s log messages'],
-  ['exploring', 'Use these pages'],
   ['running', 'Run a server'],
   ['configuration', 'Configure a server'],
-  ['admin', 'The admin server'],
+  ['admin', 'Monitor servers'],
   ['backup', 'Back up and restore'],
   ['upgrading', 'Upgrade'],
   ['postmortem', 'Find out what happened'],
-  ['metrics', 'Monitor servers'],
   ['changing-members', 'Change members'],
   ['security', 'Encrypt and authenticate'],
   ['client', 'Use the client', 'using-the-client'],
@@ -70,15 +68,13 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['prove', 'Prove'],
   ['testing-a-server', 'Test a server'],
   ['testing-a-client', 'Test a client'],
-  ['spec-traces', 'Test a subsystem'],
   ['simulation', 'Simulate'],
   ['several-machines', 'Use several machines'],
   ['speed', 'Speed'],
-  ['how-zoospec-is-tested', 'How zoospec is tested'],
+  ['architecture', 'Architecture and tests'],
 ]
 
 const findings: readonly (readonly [name: string, title: string])[] = [
-  ['lost-writes', 'How ZooKeeper lost data'],
   ['deviations', 'Where Apache deviates'],
   ['known-bugs', 'Known bugs'],
   ['findings', 'Findings'],
@@ -98,9 +94,7 @@ const internals: readonly (readonly [folder: string, title: string])[] = [
 /** Basics assume no knowledge of ZooKeeper. Guides for implementers and for the checker mention most topics, but introduce none. */
 function guideGroup(name: string): SitePage['group'] {
   if (['concepts', 'how-servers-agree'].includes(name)) return 'basics'
-  return /^(writing|testing|embedding|check|prove|simulation|several|spec-|how-zoospec|changing-the)/.test(
-    name,
-  )
+  return /^(writing|testing|embedding|check|prove|simulation|several|architecture|changing-the)/.test(name)
     ? 'advanced'
     : 'guides'
 }
@@ -146,9 +140,9 @@ export const sitePages: readonly SitePage[] = [
     source: `src/${folder}/README.md`,
     group: 'reference',
   })),
+  { name: 'commands.html', title: 'Commands', source: 'docs/commands.md', group: 'reference' },
   { name: 'traceability.html', title: 'Checklist', source: 'dist/traceability.md', group: 'reference' },
   { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
-  { name: 'more-diagrams.html', title: 'More diagrams', source: 'docs/more-diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },
 ]
 
@@ -172,6 +166,17 @@ export interface ForwardedGuide {
 
 export const forwardedGuides: readonly ForwardedGuide[] = [
   { from: 'clients', to: 'client-libraries' },
+  {
+    from: 'exploring',
+    to: 'diagrams',
+    section: 'Watch and explore in a browser',
+    anchors: { 'run-a-poster': 'run-a-diagram' },
+  },
+  { from: 'more-diagrams', to: 'diagrams', section: 'More diagrams' },
+  { from: 'lost-writes', to: 'deviations', section: 'How ZooKeeper lost data' },
+  { from: 'spec-traces', to: 'writing-a-server', section: 'Testing one subsystem' },
+  { from: 'how-zoospec-is-tested', to: 'architecture', section: 'How zoospec is tested' },
+  { from: 'metrics', to: 'admin', section: 'Metrics' },
   { from: 'tls-for-clients', to: 'security', section: 'TLS for clients' },
   {
     from: 'authenticating-clients',

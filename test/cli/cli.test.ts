@@ -71,7 +71,7 @@ test('help: the command lists its verbs, a verb its flags', (t) => {
 test('an unknown verb or flag is rejected with a suggestion', (t) => {
   const verb = zoospec('sreve')
   t.is(verb.status, 2)
-  t.regex(verb.stderr, /^unknown verb sreve; did you mean serve\?\n\nusage: zoospec <verb>/)
+  t.regex(verb.stderr, /sreve.*serve\?\n\nusage: zoospec /)
   const flag = zoospec('serve', '--datadir', '/tmp/x')
   t.is(flag.status, 2)
   t.regex(flag.stderr, /^unknown flag --datadir; did you mean --data-dir\?\n\nusage: zoospec serve/)

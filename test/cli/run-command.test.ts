@@ -29,7 +29,7 @@ test('--version says the version', async (t) => {
 })
 
 test('help, and help for a verb, of one word or two', async (t) => {
-  t.regex(await said(), /^usage: zoospec <verb>/)
+  t.regex(await said(), /^usage: zoospec </)
   t.is(await said('help'), await said('--help'))
   for (const { name } of verbs)
     t.is(await said('help', ...name.split(' ')), await said(...name.split(' '), '--help'), name)

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { wholeHelpOf } from '../support/help.js'
+import { commandsFile, commandsPage } from '../../tools/generate/commands-page.js'
 import { generators, tasks } from '../../tools/tasks.js'
 
 const checkerVerbs = ['check', 'replay', 'diff', 'mutate']
@@ -11,7 +12,7 @@ const pages = [
   { page: 'docs/check', verbs: checkerVerbs, others: [] },
   { page: 'spec/variants/README', verbs: checkerVerbs, others: [] },
   { page: 'docs/changing-the-protocol', verbs: [...checkerVerbs, 'conform peer'], others: ['--init', '--no'] },
-  { page: 'docs/spec-traces', verbs: ['traces'], others: [] as string[] },
+  { page: 'docs/writing-a-server', verbs: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
   {
     page: 'docs/testing-a-server',
     verbs: ['conform', 'conform peer', 'proxy', 'check'],
@@ -28,6 +29,10 @@ for (const { page, verbs, others } of pages)
     t.true(flags.size > 2)
     for (const flag of flags) t.true(others.includes(flag) || helps.includes(`${flag} `), flag)
   })
+
+test('the reference of the commands shows their current help', async (t) => {
+  t.is(readFileSync(commandsFile, 'utf8'), await commandsPage(), 'run npm run generate commands')
+})
 
 test('every npm script that a page names exists, and CONTRIBUTING.md gives a reason for every dependency', (t) => {
   const { scripts, dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as Readonly<

@@ -101,8 +101,8 @@ test('docs/testing-a-server.md: its example passes', (t) => {
   t.is(project.run('--test', 'conformance.test.mjs'), 'passed')
 })
 
-test('docs/spec-traces.md: its example finds the mistake, and passes without it', (t) => {
-  const page = readFileSync('docs/spec-traces.md', 'utf8')
+test('docs/writing-a-server.md: its example finds the mistake, and passes without it', (t) => {
+  const page = readFileSync('docs/writing-a-server.md', 'utf8')
   const project = projectOf(t, page)
   const zoospec = join(project.installed, 'dist/src/cli/main.js')
   t.is(project.run(zoospec, 'traces', '--model', 'acl', '--count', '50', '--out', 'acl.ndjson'), 'passed')

@@ -23,7 +23,7 @@ test("the README's first screen has the two commands that start and test", (t) =
     blocks(readme, 'sh'),
     commands.map((command) => `${command}\n`),
   )
-  t.true(readme.indexOf('npm test') < 800)
+  t.true(readme.indexOf('npm test') < readme.indexOf('\n## '))
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
   for (const name of ['start', 'test']) t.true(name in scripts)
   for (const [, verb] of `${readme}${running}`.matchAll(/npx zoospec ([a-z]+(?: check)?)/g))

@@ -38,7 +38,7 @@ test('a screen shows all of a drawing with text of 11 pixels or more, and a phon
   page,
   go,
 }) => {
-  for (const name of ['index', 'diagrams', 'more-diagrams', ...mainSubsystems]) {
+  for (const name of ['index', 'diagrams', ...mainSubsystems]) {
     await go(`${name}.html`)
     for (const width of [1440, 390]) {
       await page.setViewportSize({ width, height: 850 })

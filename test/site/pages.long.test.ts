@@ -62,8 +62,8 @@ test('no link to diagrams opens Markdown', (t) => {
   t.deepEqual([...new Set(links)], [])
 })
 
-test('the two pages of diagrams have every drawing of a machine and every poster, once', (t) => {
-  const html = pages.get('diagrams.html')! + pages.get('more-diagrams.html')!
+test('the page of diagrams has every drawing of a machine and every poster, once', (t) => {
+  const html = pages.get('diagrams.html')!
   for (const name of readdirSync('docs/diagrams').filter((each) => /^(spec|src|poster)-/.test(each)))
     t.is(html.split(`href="docs/diagrams/${name}" download`).length, 2, name)
 })
@@ -89,12 +89,11 @@ test('a rule shows its deviation once', (t) => {
 
 test('a deviation’s issue is a link, below its rule and in the lists', (t) => {
   const link = '<a href="https://issues.apache.org/jira/browse/ZOOKEEPER-5094">'
-  for (const name of ['broadcast', 'deviations', 'lost-writes'])
-    t.true(pages.get(`${name}.html`)!.includes(link), name)
+  for (const name of ['broadcast', 'deviations']) t.true(pages.get(`${name}.html`)!.includes(link), name)
 })
 
 test('the lists of Apache’s bugs keep their earlier anchors', (t) => {
-  t.is(pages.get('lost-writes.html')!.match(/ id="([1-7]-|seven-ways-|writes-that-came-back)/g)?.length, 9)
+  t.is(pages.get('deviations.html')!.match(/ id="([1-7]-|seven-ways-|writes-that-came-back)/g)?.length, 9)
   for (const chapter of ['acl', 'broadcast']) t.true(isThere('deviations.html', chapter))
 })
 

@@ -65,8 +65,8 @@ publishedTest('the door starts the film', async (t, { go, page, complaints }) =>
 })
 
 publishedTest('the film of a bug plays to the broken rule', async (t, { go, page, complaints }) => {
-  await go('lost-writes.html')
-  await page.getByRole('link', { name: 'Play the film' }).first().click()
+  await go('deviations.html')
+  await page.getByRole('link', { name: 'Play the animation' }).first().click()
   await page.locator('.stage').waitFor()
   await page.locator('.time-line input').press('End')
   t.regex(await page.locator('.told').innerText(), /BROADCAST-77/)

@@ -102,8 +102,8 @@ readerTest('the outline follows the reader, and a phone has it in its menu', asy
 
 readerTest('the earlier address of a moved diagram opens it', async (t, { go, page }) => {
   await go('concepts.html')
-  await page.goto(new URL('diagrams.html#lock', page.url()).href, { waitUntil: 'commit' })
-  await page.waitForURL(/\/more-diagrams\.html#lock$/)
+  await page.goto(new URL('more-diagrams.html#lock', page.url()).href, { waitUntil: 'commit' })
+  await page.waitForURL(/\/diagrams\.html#lock$/)
   t.is(await page.locator(':target').innerText(), 'lock')
 })
 

@@ -47,7 +47,7 @@ for (const [name, [clicks, end]] of Object.entries(walks))
   }) => {
     const address = `#poster=${name}${name === 'leader-and-follower' ? '&start=diff' : ''}`
     await go(`run.html${address}`)
-    await button(page, 'Full poster').click()
+    await button(page, 'Full diagram').click()
     const { machines } = runnables.get(name)!
     const snapshots = [...readRun(address).start.snapshots]
     for (const mark of clicks.split(' ')) {
@@ -155,7 +155,7 @@ test('Reset stops Play', async (t, { go, page }) => {
 
 test('the full poster fits its frame, and zooms', async (t, { go, page }) => {
   await go('run.html#poster=leader-and-follower')
-  await button(page, 'Full poster').click()
+  await button(page, 'Full diagram').click()
   const height = async (part: string) => (await page.locator(part).boundingBox())!.height
   t.true((await height('.poster')) > (await height('.running')))
   await button(page, 'Fit').click()
@@ -186,7 +186,7 @@ test('a poster is run by keys, and its address, Back and Reset keep the path', a
 }) => {
   await go('watcher.html#drawing-poster-watchLife')
   await page.getByRole('link', { name: 'Run: The life of a watch' }).click()
-  await button(page, 'Full poster').press('Enter')
+  await button(page, 'Full diagram').press('Enter')
   await phrase(page, 'ADD_WATCH').press('Enter')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')

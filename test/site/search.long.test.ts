@@ -38,7 +38,7 @@ const firstPages = {
   NoNodeException: 'wire',
   tickTime: 'configuration',
   docker: 'running',
-  prometheus: 'metrics',
+  prometheus: 'admin',
   backups: 'backup',
   kerberos: 'security',
   'add a server': 'if-you-run-zookeeper',
@@ -165,5 +165,5 @@ test('an excerpt is the passage with the most terms', (t) => {
 test('an operation and a question find their rules', (t) => {
   t.true(find('setWatches').some(({ row }) => row.name.startsWith('WATCHER-60')))
   const answers = find('what happens to watches when a session moves').slice(0, 6)
-  t.true(answers.some(({ row }) => row.text.includes('watches are gone until setWatches')))
+  t.true(answers.some(({ row }) => row.name.startsWith('SESSION-45')))
 })

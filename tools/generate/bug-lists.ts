@@ -5,7 +5,6 @@ import { type ApacheBug, concernsReconfig, groupBugs } from '../traceability/apa
 import { parseDeviations } from '../traceability/deviation-notes.js'
 import { formatTable, generatedMark, linkLoss } from './bug-markdown.js'
 import { deviationsPage } from './deviations-page.js'
-import { lostWritesPage } from './lost-writes-page.js'
 
 const membersGuide = 'docs/changing-members.md'
 
@@ -16,7 +15,6 @@ export function buildBugLists(): ReadonlyMap<string, string> {
   const losses = bugs.filter(({ harm }) => harm === 'loses data')
   return new Map([
     ['docs/deviations.md', deviationsPage(notes, bugs)],
-    ['docs/lost-writes.md', lostWritesPage(losses)],
     [membersGuide, buildMembersGuide(losses.filter(concernsReconfig))],
   ])
 }

@@ -9,23 +9,30 @@ export const generatedMark =
 
 export const adviceLimit = `Tests carry out the advice for bugs that lose data on ${currentRelease}, unless it is marked as untried. They check that it does no harm, not that it prevents each loss.`
 
-export const formatReleases = ({ observed, read, fixed }: ApacheBug): string =>
+const formatReleases = ({ observed, read, fixed }: ApacheBug): string =>
   Object.entries({ observed, read, fixed })
     .filter(([, releases]) => releases.length > 0)
     .map(([kind, releases]) => `${kind} in ${releases.join(', ')}`)
     .join('; ')
 
-export const linkIssues = ({ issues }: ApacheBug): readonly string[] =>
+const linkIssues = ({ issues }: ApacheBug): readonly string[] =>
   issues.map((issue) => `[${issue}](${issueAddress(issue)})`)
 
 /** Without a section of the findings, the film's variant has the details. */
-export function linkDetails({ film, section }: ApacheBug): readonly string[] {
+function linkDetails({ film, section }: ApacheBug): readonly string[] {
   const variant = /^bugs\/(.+)\.txt$/.exec(film ?? '')?.[1]
   const details = section ? `findings.md#${section}` : variant && `../spec/variants/README.md#${variant}`
-  return [...(film ? [`[Play the film](${film})`] : []), ...(details ? [`[Details](${details})`] : [])]
+  return [...(film ? [`[Play the animation](${film})`] : []), ...(details ? [`[Details](${details})`] : [])]
 }
 
-export const linkLoss = ({ name }: ApacheBug): string => `[${name}](lost-writes.md#${slug(name)})`
+/** @param heading the marks of its heading, such as `###` */
+export function formatBug(bug: ApacheBug, heading: string): string {
+  const code = bug.code.map((name) => `\`${name}\``).join(', ')
+  const facts = [...linkDetails(bug), bug.rules.join(', '), ...linkIssues(bug), formatReleases(bug), code]
+  return `${heading} ${bug.name}\n\n${bug.text} **Advice:** ${bug.advice}\n\n${facts.join(' · ')}`
+}
+
+export const linkLoss = ({ name }: ApacheBug): string => `[${name}](deviations.md#${slug(name)})`
 
 export const formatAnchor = (id: string): string => `<span id="${id}"></span>`
 

@@ -27,8 +27,7 @@ export async function committedFiles(readPage: ReadPage): Promise<Map<string, st
     files.set(path, text)
   const names = [...files.keys()].flatMap((path) => /^diagrams\/(.*)/.exec(path)?.[1] ?? [])
   const read = (name: string) => files.get(`diagrams/${name}`)!
-  for (const page of ['diagrams.md', 'more-diagrams.md'])
-    files.set(page, diagramsPage(readPage(page) ?? '', { names, read }))
+  files.set('diagrams.md', diagramsPage(readPage('diagrams.md') ?? '', { names, read }))
   return files
 }
 

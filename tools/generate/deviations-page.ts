@@ -5,16 +5,8 @@ import { sitePages } from '../../src/site/site-pages.js'
 import { newestRelease } from '../install/apache-releases.js'
 import { type ApacheBug, isOpen } from '../traceability/apache-bugs.js'
 import { type DeviationNote, type Harm, parseRepairs } from '../traceability/deviation-notes.js'
-import {
-  adviceLimit,
-  formatAnchor,
-  formatReleases,
-  formatTable,
-  generatedMark,
-  linkDetails,
-  linkIssues,
-  linkLoss,
-} from './bug-markdown.js'
+import { adviceLimit, formatAnchor, formatBug, formatTable, generatedMark } from './bug-markdown.js'
+import { lostWritesSection } from './lost-writes-section.js'
 
 export function deviationsPage(notes: readonly DeviationNote[], bugs: readonly ApacheBug[]): string {
   const bugsOf = (harm: Harm) => bugs.filter((bug) => bug.harm === harm)
@@ -26,29 +18,24 @@ export function deviationsPage(notes: readonly DeviationNote[], bugs: readonly A
   const details = notes.filter(({ harm }) => harm === 'detail')
   return `# Where Apache deviates
 
-This page lists the known deviations of Apache ZooKeeper's server from the rules, worst first by their [harm](../spec/README.md#notes-on-deviations), and [our repairs](#our-repairs) of its protocol.
+This page lists where Apache ZooKeeper's server is known to depart from the rules, and what an operator can do about it. The most [harmful](../spec/README.md#notes-on-deviations) bugs come first. The last section lists [our own fixes](#our-repairs) of the protocol.
 
 ${formatTable(['harm', 'bugs', `without a known fix in ${newestRelease}`], counts)}
 
 - **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** that only the source does. Other releases may deviate too.
-- An empty \`issue\` cell means that we know of no report.
+- If a bug has no link to an issue, we know of no report.
 - ${adviceLimit} Most other advice follows from the cause, and is untried.
 
 ${generatedMark}
 
-## Loses data
-
-Each link leads to the bug's releases, film and advice.
-
-${formatBugs(bugsOf('loses data'), linkLoss)}
-
+${lostWritesSection(bugsOf('loses data'))}
 ## Grants access
 
-${formatBugs(bugsOf('grants access'), describeBug)}
+${formatBugs(bugsOf('grants access'))}
 
 ## Unavailable
 
-${formatBugs(bugsOf('unavailable'), describeBug)}
+${formatBugs(bugsOf('unavailable'))}
 
 ## Withheld
 
@@ -56,7 +43,7 @@ We publish neither the harm nor the code of the deviations from ${listRules(note
 
 ## Details
 
-${details.length} more deviations have none of these harms, as far as we know, although [clients can notice some](findings.md#clients). Each stands below its rule. Apache doesn't promise the class Hardening, so only some of those rules have a note.
+As far as we know, ${details.length} further deviations cause none of these harms, although [clients can notice some of them](findings.md#clients). Each is described in a note below its rule. Rules of the class Hardening demand more than Apache promises, so not every departure from those has a note.
 
 ${formatChapters(notes)}
 
@@ -76,26 +63,8 @@ ${[...rules().values()]
 const listRules = (notes: readonly { rule: string }[]): string =>
   [...new Set(notes.map(({ rule }) => rule))].join(', ')
 
-const describeBug = (bug: ApacheBug): string =>
-  [
-    `**${bug.name}** (${formatReleases(bug)}).`,
-    bug.text,
-    '**Advice:**',
-    bug.advice,
-    linkDetails(bug).join(' · '),
-  ]
-    .join(' ')
-    .trim()
-
-const formatBugs = (bugs: readonly ApacheBug[], describe: (bug: ApacheBug) => string): string =>
-  formatTable(
-    ['rule', 'bug', 'issue'],
-    bugs.map((bug) => [
-      bug.rules.join(', '),
-      `${describe(bug)} (${bug.code.map((name) => `\`${name}\``).join(', ')})`,
-      linkIssues(bug).join(', '),
-    ]),
-  )
+const formatBugs = (bugs: readonly ApacheBug[]): string =>
+  bugs.map((bug) => formatBug(bug, '###')).join('\n\n')
 
 /** Each chapter with a deviation has an anchor, also one without details. */
 const formatChapters = (notes: readonly DeviationNote[]): string =>

@@ -1,4 +1,4 @@
-/** Renews the pictures of `docs/diagrams.md` and `docs/more-diagrams.md`, which stand between `<!-- drawings: NAME -->` and `<!-- /drawings -->`. */
+/** Renews the pictures of `docs/diagrams.md`, which stand between `<!-- drawings: NAME -->` and `<!-- /drawings -->`. */
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
 import {
   drawingsOf,
@@ -31,7 +31,7 @@ const mirrored: Readonly<Record<string, string>> = {
   clientConnection: 'client',
 }
 
-/** A block's name is a subsystem, `composition` for the whole server, `others` for all but the five subsystems, or `links` for links to those. */
+/** A block's name is a subsystem, `composition` for the whole server, or `others` for all but the five subsystems. */
 export function diagramsPage(page: string, drawings: Drawings): string {
   const others = [...new Set(machines.map(({ subsystem }) => subsystem))].filter(
     (each) => !mainSubsystems.includes(each),
@@ -40,10 +40,9 @@ export function diagramsPage(page: string, drawings: Drawings): string {
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
     if (name === 'composition') return posterParagraphs([serverPoster], drawings)
-    if (name === 'links') return [others.map(movedLink).join(',\n')]
     if (name !== 'others') return subsystemParagraphs(name, drawings)
     return others.flatMap((each) => [
-      `## ${each}`,
+      `### ${each}`,
       ...rulesLink(each),
       ...subsystemParagraphs(each, remaining),
     ])
@@ -52,10 +51,6 @@ export function diagramsPage(page: string, drawings: Drawings): string {
     [start, ...paragraphsOf(name), end].join('\n\n'),
   )
 }
-
-/** The anchor keeps addresses such as `diagrams.html#tree` working. */
-const movedLink = (subsystem: string): string =>
-  `<span class="moved" id="${subsystem}">[${subsystem}](more-diagrams.md#${subsystem})</span>`
 
 /** Shows the first picture, which is the overview if there is one, and folds the others. */
 const posterParagraphs = (posters: readonly string[], { names, read }: Drawings): readonly string[] =>

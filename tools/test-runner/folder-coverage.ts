@@ -4,7 +4,7 @@
 export type FileCoverage = Readonly<Record<Measure, { readonly total: number; readonly covered: number }>>
 type Measure = keyof typeof floors
 
-/** Percent, for each core folder. docs/how-zoospec-is-tested.md states them. */
+/** Percent, for each core folder. docs/architecture.md states them. */
 export const floors = { lines: 98, branches: 93 }
 const measures = ['lines', 'branches'] as const
 

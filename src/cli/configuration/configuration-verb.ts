@@ -17,8 +17,9 @@ import { serverSettings } from '../serve/server-settings.js'
 
 export const syntax = defineSyntax({
   usage: 'configuration [zoo.cfg]',
-  about: `Prints the reference of zoo.cfg, docs/configuration.md. With a file, it validates the file, its certificates and its JAAS file
-without starting a server, and prints the warnings and errors. For a member it also reads the data, and compares the lists of members.
+  about: `Checks a zoo.cfg, its certificates and its JAAS file without starting a server, and prints the warnings and errors.
+For a member of an ensemble, it also compares the members in the file with those that are stored in the data directory.
+Without a file, it prints the reference of all keys (docs/configuration.md).
 Exit codes: 0: a server would start with it; 1: it would not; 2: wrong arguments.`,
   positional: { max: 1 },
   flags: {},

@@ -23,10 +23,9 @@ import { UsageError } from '../usage.js'
 
 export const syntax = defineSyntax({
   usage: 'explore [FILE] [--model NAME | --variant FILE]',
-  about: `Opens a browser with ZooKeeper at work: servers, messages and clients, driven by the spec's machines. The rules, the machines
-and every reachable state are on the other pages.
-FILE is a counterexample of check --out, a trace of serve, proxy or simulate --trace, or the output of postmortem --json:
-it plays as a film. A page's address encodes its state, so it can be shared.
+  about: `Opens a browser in which you can watch servers elect a leader and commit writes, and read the rules and state diagrams.
+With FILE, it plays that file as an animation. FILE can be a counterexample from check --out, a trace from serve, proxy or
+simulate --trace, or the output of postmortem --json. A page's address records what you see, so you can share it.
 Only this machine can reach the pages. Ctrl-C stops the web server.`,
   positional: { max: 1 },
   flags: {

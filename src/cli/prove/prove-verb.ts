@@ -26,7 +26,7 @@ export const syntax = defineSyntax({
   about: `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
 Without --variant, it also proves the protocol with changing members, for any number of configurations.
 That the machines follow this protocol is checked within bounds, by zoospec check --proof.
-Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
+Exit codes: 0: proved; 1: refuted, or true only because a step can never happen; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   flags: {
     variant: flag.checkedFile(
       'FILE',
@@ -37,7 +37,9 @@ Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: 
       'z3-solver (the package), z3 or cvc5; by default the first that is installed',
       readSolver,
     ),
-    out: flag.outputFolder('first write each obligation as SMT-LIB, for any solver'),
+    out: flag.outputFolder(
+      'also write each part of the proof to DIR as SMT-LIB, so that any solver can check it',
+    ),
     json: flag.toggle('print the verdict as JSON'),
   },
 })

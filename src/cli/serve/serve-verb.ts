@@ -28,12 +28,12 @@ const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
 export const syntax = defineSyntax({
   usage: 'serve [zoo.cfg] [--client-port N] [--data-dir D] [--trace FILE]',
   about:
-    'Runs a server until SIGTERM or SIGINT. With server.N lines in zoo.cfg it is a member of that ensemble.\nWithout zoo.cfg it reads the variables of the official container image, such as ZOO_SERVERS. Without those it listens on port 2181 of the loopback address.\nThe admin server listens on 127.0.0.1:8080; admin.serverPort moves it, and admin.enableServer=false turns it off. zoospec configuration lists the keys of zoo.cfg.',
+    'Runs a ZooKeeper server until you stop it with Ctrl-C or SIGTERM. By default it runs alone, and listens on 127.0.0.1:2181.\nTo change its settings, pass a zoo.cfg, whose keys zoospec configuration lists. If that file has server.N lines, the server joins that ensemble. Without a file, it reads the variables of the official container image, such as ZOO_SERVERS.\nThe server also offers a status page on 127.0.0.1:8080. The key admin.serverPort moves that page, and admin.enableServer=false turns it off.',
   positional: { max: 1 },
   flags: {
     // These two override keys of zoo.cfg, which has their ranges and defaults.
     'client-port': flag.text('N', 'the TCP port for clients (default 2181; 0: any free port)'),
-    'data-dir': flag.text('D', 'the folder for snapshots and logs (default ./zoospec-data)'),
+    'data-dir': flag.text('D', 'the directory for snapshots and logs (default ./zoospec-data)'),
     trace: flag.text(
       'FILE',
       'write a trace of all steps to FILE, passwords included, for zoospec trace check',

@@ -34,7 +34,7 @@ export const syntax = defineSyntax({
   usage:
     'simulate [--seed N] [--seeds N] [--servers N] [--observers N] [--minutes M] [--recipes NAMES] [--faults NAMES] [--schedule FILE] [--shard I/N]',
   about:
-    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes its shrunk schedule to a file. With --shard or --report it runs the other seeds too.',
+    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes the faults that are needed to repeat it to a schedule file. With --shard or --report it runs the other seeds too.',
   flags: {
     seed: flag.whole('N', 'the seed, or the first of them', { min: 0, max: 2 ** 31, default: 1 }),
     seeds: flag.whole('N', 'the number of runs, each with the next seed', { max: 1_000_000, default: 1 }),
@@ -50,7 +50,7 @@ export const syntax = defineSyntax({
     ),
     'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
     overload: flag.toggle(
-      'abusive clients, slow learners and small limits; other faults only if --faults names them',
+      'test overload, with abusive clients, slow learners and small limits; other faults occur only if --faults lists them',
     ),
     liveness: flag.toggle(
       'after 20 s of faults, or --minutes, heal only a quorum and check that it makes progress',

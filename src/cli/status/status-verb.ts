@@ -19,7 +19,7 @@ export const syntax = defineSyntax({
   zoo.cfg                  the file that it was started with
   http://127.0.0.1:8080    its admin server
 Without SERVER it queries the local server of zoospec serve: the port from the container's variables, or else 2181.
-If the counted voters differ from those of its zoo.cfg, it prints both to stderr.
+If the server works with other voters than its zoo.cfg lists, as after a reconfig, both lists are printed to standard error.
 Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not answer, or the arguments are wrong.`,
   positional: { max: 1 },
   flags: {

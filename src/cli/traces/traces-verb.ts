@@ -24,7 +24,7 @@ import { UsageError } from '../usage.js'
 
 export const syntax = defineSyntax({
   usage: 'traces --model NAME [--count N] [--seed N] [--format itf|ndjson] [--out PATH] [--BOUND N ...]',
-  about: `Writes walks of the spec, to test an implementation in any language: each event, and the next state.
+  about: `Writes test data for an implementation in any language. Each test is a walk through the spec: a list of events, each with the state that must follow.
 The first walks cover every kind of step found near the initial state; the others are random.`,
   adviseOn: (argument) => adviseFlag(argument, systems),
   moreHelp: (args) => formatModelHelp(args, systems),

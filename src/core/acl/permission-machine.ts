@@ -26,7 +26,7 @@ export const permissionMachine = setup(methodsOf<PermissionCheck, PermissionEven
           { guard: 'isExists', target: 'onTheZnode', actions: 'needRead', meta: { rule: [rule, 'TREE-72'] } },
           { guard: 'isGetAcl', target: 'onTheZnode', actions: 'needReadOrAdmin', meta: { rule } },
           { guard: 'isSetAcl', target: 'onTheZnode', actions: 'needAdmin', meta: { rule } },
-          // `exists`, in the releases where it needs no permission. `isExists` holds only in the others.
+          // An `exists` gets here if the server follows 3.8, where it needs no permission. For 3.9, `isExists` has matched it earlier.
           { guard: 'needsNone', target: 'permitted', meta: { rule } },
         ],
       },

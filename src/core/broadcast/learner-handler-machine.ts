@@ -20,17 +20,17 @@ export interface LearnerHandlerContext {
 export type LearnerHandlerEvent =
   /** The learner has identified itself. */
   | { readonly type: 'INFO' }
-  /** The epoch is proposed to it. */
+  /** The leader offers its epoch to the learner. */
   | { readonly type: 'OFFER' }
   /** The learner has accepted the epoch, and a quorum has not. */
   | { readonly type: 'WAIT' }
   /** The learner gets the transactions that it lacks. */
   | { readonly type: 'SYNCHRONIZE' }
-  /** All of them are sent. */
+  /** Everything that the learner lacks has been sent. */
   | { readonly type: 'SENT' }
   /** The learner has all transactions up to NEWLEADER on disk. */
   | { readonly type: 'ACKED' }
-  /** The leader is established, and reports that to it. */
+  /** The leader is established, and tells the learner so with UPTODATE. */
   | { readonly type: 'UPTODATE' }
 
 // Each guard or action calls the input's method of the same name.
@@ -49,7 +49,7 @@ export const learnerHandlerMachine = setup(
     offered: {
       on: {
         WAIT: { target: 'waiting', meta: { rule: 'BROADCAST-28' } },
-        // After discovery a learner doesn't wait.
+        // Once a quorum has accepted the epoch, a learner is synchronized without waiting for others.
         SYNCHRONIZE: {
           target: 'synchronizing',
           actions: 'beginSynchronization',

@@ -44,7 +44,7 @@ export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).cre
         OVERDUE: { actions: 'reschedule', meta: { rule: 'SESSION-10' } },
       },
     },
-    // The creation isn't committed either, but the client may have it already, as a local session.
+    // The creation isn't committed yet, but the client may already be using the session, if it began as a local one.
     openingOrBecomingGlobal: {
       on: {
         CREATED: { target: 'attachedOrDetached', meta: { rule: 'SESSION-10' } },

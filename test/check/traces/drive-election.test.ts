@@ -1,5 +1,5 @@
 /**
- * The example of docs/spec-traces.md: zoospec's own election follows the spec's traces, and is compared after each step. It
+ * The example of docs/writing-a-server.md: zoospec's own election follows the spec's traces, and is compared after each step. It
  * uses only the trace files.
  */
 // runner: computes, large

@@ -59,8 +59,8 @@ test('no metric is both measured and always empty', (t) => {
   )
 })
 
-test('docs/metrics.md has each empty metric, and no other', (t) => {
-  const [, rows = ''] = readFileSync('docs/metrics.md', 'utf8').split('## What is left out')
+test('docs/admin.md has each empty metric, and no other', (t) => {
+  const [, rows = ''] = readFileSync('docs/admin.md', 'utf8').split('## What is left out')
   const listed = rows.split('\n').flatMap((row) => {
     const [, metrics = ''] = row.split('|')
     return [...metrics.matchAll(/`(\w+)`/g)].map(([, name]) => name!)

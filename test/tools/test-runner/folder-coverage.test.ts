@@ -32,6 +32,6 @@ test('one more file without coverage fails its folder, and so does a folder with
 })
 
 test('the docs state the floors', (t) => {
-  const page = readFileSync('docs/how-zoospec-is-tested.md', 'utf8')
+  const page = readFileSync('docs/architecture.md', 'utf8')
   t.true(page.includes(`${floors.lines} % of its lines or ${floors.branches} % of its branches`))
 })

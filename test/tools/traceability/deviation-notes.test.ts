@@ -109,7 +109,7 @@ test('the guides for operators have the losses by reconfig that runs have shown'
   const bugs = listBugs()
   for (const section of sections) {
     const { advice } = bugs.find((bug) => bug.section === section)!
-    for (const guide of ['lost-writes', 'changing-members'])
+    for (const guide of ['deviations', 'changing-members'])
       t.true(specPage(`docs/${guide}.md`).includes(advice), `${guide}: ${section}`)
   }
 })

@@ -162,7 +162,7 @@ const metricsSettings = {
     default: `${javaPackage}impl.DefaultMetricsProvider`,
     expects: Object.keys(providers).join(' or '),
     about:
-      'Whether [Prometheus](metrics.md) can read the metrics by HTTP: `org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` allows it. The word `mntr` always has them.',
+      'Whether [Prometheus](admin.md#metrics) can read the metrics by HTTP: `org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` allows it. The word `mntr` always has them.',
     read: (value) => providers[value],
   }),
   metricsPort: int('metricsProvider.httpPort', 7000, {

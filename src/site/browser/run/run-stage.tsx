@@ -36,7 +36,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
       <div class="stage-tools">
         {fitsOverview && (
           <button onClick={() => setWantsPoster(isOverview)}>
-            {isOverview ? 'Full poster' : 'Overview'}
+            {isOverview ? 'Full diagram' : 'Overview'}
           </button>
         )}
         {!isOverview && (
