@@ -7,7 +7,7 @@ import { findChanged } from './machine-surface.js'
 const surface = new ApiSurface('.')
 
 // Each pin has only what the earlier ones lack.
-for (const release of ['5ab5cf12', '18520874', '557b43db', 'df7baa61', '94b87f46'])
+for (const release of ['5ab5cf12', '18520874', '557b43db', 'df7baa61', '94b87f46', '45775178'])
   test(`every public name of ${release} is there`, async (t) => {
     t.deepEqual(await surface.findMissing(readPin(`test/earlier/files/${release}/api.txt.gz`)), [])
   })
@@ -15,7 +15,7 @@ for (const release of ['5ab5cf12', '18520874', '557b43db', 'df7baa61', '94b87f46
 /** The table of models, and the world that the checker passes to invariants. Programs only read them (docs/importing.md). */
 const onlyRead = /^\.\/variant ModelStates(:| lease )/
 
-for (const release of ['18520874', '557b43db', 'df7baa61', '94b87f46'])
+for (const release of ['18520874', '557b43db', 'df7baa61', '94b87f46', '45775178'])
   test(`no public type of ${release} requires another member`, (t) => {
     const required = surface.findNewlyRequired(readPin(`test/earlier/files/${release}/required.txt.gz`))
     t.deepEqual(
@@ -50,6 +50,7 @@ const contradictions = {
   ],
   df7baa61: ['leaderMachine (actions) refuse: ACKEPOCH', 'serverMachine (actions) adoptMembers: ELECTED'],
   '94b87f46': [],
+  '45775178': [],
 }
 
 for (const [release, expected] of Object.entries(contradictions))

@@ -28,7 +28,7 @@ async function acceptsOnlyItsOwn(t: ExecutionContext, baseline: string): Promise
   t.regex(other.text, /failed in another way in the baseline/)
 }
 
-for (const release of ['fecbd58d', 'e7f3c532', '557b43db', 'df7baa61', '94b87f46'])
+for (const release of ['fecbd58d', 'e7f3c532', '557b43db', 'df7baa61', '94b87f46', '45775178'])
   test(`a report of ${release} accepts its own failure, and no other`, (t) =>
     acceptsOnlyItsOwn(t, `test/earlier/files/${release}/baseline.json`))
 

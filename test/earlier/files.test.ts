@@ -48,7 +48,7 @@ async function assertServed(t: ExecutionContext, dataDir: string): Promise<void>
   client.destroy()
 }
 
-for (const commit of ['8060f58', '985c210', '557b43db', 'df7baa61', '94b87f46']) {
+for (const commit of ['8060f58', '985c210', '557b43db', 'df7baa61', '94b87f46', '45775178']) {
   test.serial(`a data directory of ${commit} is served`, (t) =>
     assertServed(t, join(copied(t, commit), 'data')),
   )
@@ -83,7 +83,7 @@ for (const [file, rule, ...commits] of [
       t.regex(output.text(), new RegExp(`still there\\nviolated after step \\d+: ${rule}`))
     })
 
-for (const commit of ['557b43db', 'df7baa61', '94b87f46']) {
+for (const commit of ['557b43db', 'df7baa61', '94b87f46', '45775178']) {
   test.serial(`a backup of ${commit} is restored`, async (t) => {
     const dataDir = temporaryFolder(t)
     const { status, stderr } = runCli(['restore', join(copied(t, commit), 'backup.bak'), dataDir])
