@@ -72,7 +72,15 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       title: 'Validate a change',
-      pages: ['changing-the-protocol', 'variants', 'check', 'prove', 'simulation', 'several-machines'],
+      pages: [
+        'changing-the-protocol',
+        'more-changes',
+        'variants',
+        'check',
+        'prove',
+        'simulation',
+        'several-machines',
+      ],
     },
     {
       title: 'Implement and test',

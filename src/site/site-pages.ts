@@ -61,6 +61,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['writing-a-client', 'Write a client'],
   ['writing-a-server', 'Write a server'],
   ['changing-the-protocol', 'Change the protocol'],
+  ['more-changes', 'Other kinds of change'],
   ['importing', 'Import modules'],
   ['embedded-server', 'A server inside a test'],
   ['embedding-broadcast', 'Embed the broadcast'],
@@ -94,7 +95,9 @@ const internals: readonly (readonly [folder: string, title: string])[] = [
 /** Basics assume no knowledge of ZooKeeper. Guides for implementers and for the checker mention most topics, but introduce none. */
 function guideGroup(name: string): SitePage['group'] {
   if (['concepts', 'how-servers-agree'].includes(name)) return 'basics'
-  return /^(writing|testing|embedding|check|prove|simulation|several|architecture|changing-the)/.test(name)
+  return /^(writing|testing|embedding|check|prove|simulation|several|architecture|changing-the|more|conform)/.test(
+    name,
+  )
     ? 'advanced'
     : 'guides'
 }

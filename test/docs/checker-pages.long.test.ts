@@ -7,6 +7,7 @@ import { atNight } from '../support/skips.js'
 
 test.serial('README.md', (t) => checkPageCommands(t, 'README.md', 1))
 test.serial('docs/changing-the-protocol.md', (t) => checkPageCommands(t, 'docs/changing-the-protocol.md', 5))
+test.serial('docs/more-changes.md', (t) => checkPageCommands(t, 'docs/more-changes.md', 3))
 atNight(test.serial)('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 5))
 atNight(test.serial)('spec/variants/README.md', (t) => checkPageCommands(t, 'spec/variants/README.md', 1))
 test.serial('docs/recipes.md', (t) => checkPageCommands(t, 'docs/recipes.md', 3))

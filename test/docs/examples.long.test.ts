@@ -18,7 +18,7 @@ import { rotate } from '../support/skips.js'
 test("they and the tutorial's files compile with TypeScript's default options in a folder that has installed zoospec", (t) => {
   const folder = temporaryFolder(t)
   cpSync('docs/examples', folder, { recursive: true })
-  const tutorial = readFileSync('docs/changing-the-protocol.md', 'utf8')
+  const tutorial = ['changing-the-protocol', 'more-changes'].map((page) => readFileSync(`docs/${page}.md`, 'utf8')).join('')
   for (const [, file = '', text = ''] of tutorial.matchAll(/^```ts file=(\S+)\n([^]*?)^```$/gm))
     writeFileSync(join(folder, file), text)
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')

@@ -12,6 +12,7 @@ const pages = [
   { page: 'docs/check', verbs: checkerVerbs, others: [] },
   { page: 'spec/variants/README', verbs: checkerVerbs, others: [] },
   { page: 'docs/changing-the-protocol', verbs: [...checkerVerbs, 'conform peer'], others: ['--init', '--no'] },
+  { page: 'docs/more-changes', verbs: [...checkerVerbs, 'traces'], others: [] },
   { page: 'docs/writing-a-server', verbs: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
   {
     page: 'docs/testing-a-server',
