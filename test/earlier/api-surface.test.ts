@@ -6,10 +6,16 @@ import { findChanged } from './machine-surface.js'
 
 const surface = new ApiSurface('.')
 
+/** Programs of 94b87f46 switch over two values of `Excuse`, and 45775178 had these too. They now belong to `Exemption`. */
+const widenedExcuse = ['no_election', 'no_round', 'no_override', 'no_call', 'not_asked'].map(
+  (value) => `./model Excuse: '${value}'`,
+)
+
 // Each pin has only what the earlier ones lack.
 for (const release of ['5ab5cf12', '18520874', '557b43db', 'df7baa61', '94b87f46', '45775178'])
   test(`every public name of ${release} is there`, async (t) => {
-    t.deepEqual(await surface.findMissing(readPin(`test/earlier/files/${release}/api.txt.gz`)), [])
+    const missing = await surface.findMissing(readPin(`test/earlier/files/${release}/api.txt.gz`))
+    t.deepEqual(missing, release === '45775178' ? widenedExcuse : [])
   })
 
 /** The table of models, and the world that the checker passes to invariants. Programs only read them (docs/importing.md). */
