@@ -8,6 +8,7 @@ import {
   readSnappyStream,
   snappyBlocks,
   snappyHeader,
+  uncompressedByContent,
 } from '../../../src/server/storage/snapshot/snapshot-compression.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import { readSnapshot, snapshotChunks } from '../../../src/server/storage/snapshot/read-snapshot.js'
@@ -108,3 +109,17 @@ for (const method of ['checked', 'gz', 'snappy'] as const)
       0n,
     )
   })
+
+test('a reader that gives up at the first chunk closes the file', (t) => {
+  let isOpen = true
+  function* file() {
+    try {
+      yield* [Buffer.from('not a'), Buffer.from('snapshot')]
+    } finally {
+      isOpen = false
+    }
+  }
+  const [first] = uncompressedByContent(file(), nodeCompression)
+  t.is(String(first), 'not a')
+  t.false(isOpen)
+})

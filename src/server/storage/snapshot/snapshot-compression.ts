@@ -59,7 +59,12 @@ export function* uncompressedByContent(
     yield first.value
     yield* { [Symbol.iterator]: () => chunks }
   }
-  yield* uncompressed(`snapshot${suffixOf(methodByContent(first.value))}`, all(), compression)
+  try {
+    yield* uncompressed(`snapshot${suffixOf(methodByContent(first.value))}`, all(), compression)
+  } finally {
+    // A reader that gives up within the first chunk would leave the file open, and Windows can't delete an open file.
+    chunks.return?.()
+  }
 }
 
 function methodByContent(bytes: Buffer): CompressionMethod {
