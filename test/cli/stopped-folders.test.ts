@@ -65,8 +65,10 @@ test('a backup of a folder without data is refused, and the folder stays as it i
   await t.throwsAsync(saved(t, photos), {
     message: /photos: there is no snapshot\.ZXID here or in .*version-2/,
   })
-  await t.throwsAsync(saved(t, top), { message: new RegExp(`Did you mean ${data}\\?`) })
-  await t.throwsAsync(saved(t, join(top, 'dtaa')), { message: /no such folder\. Did you mean .*\/data\?/ })
+  await t.throwsAsync(saved(t, top), {
+    message: (text) => text.replaceAll('\\', '/').includes(`Did you mean ${data.replaceAll('\\', '/')}?`),
+  })
+  await t.throwsAsync(saved(t, join(top, 'dtaa')), { message: /no such folder\. Did you mean .*[/\\]data\?/ })
   t.deepEqual(readdirSync(photos), ['a.png'])
   t.false(existsSync(join(top, 'dtaa')))
 })
@@ -77,10 +79,10 @@ test('a restoration into a folder that no server reads is refused', async (t) =>
   await backup([data, '--log-dir', logs, '--out', file], silent)
   const folder = join(data, 'version-2')
   for (const [named, expected] of [
-    [folder, /Did you mean .*\/data\?/],
-    [join(top, 'dtaa'), /there is no such folder\. Did you mean .*\/data\? For a new server, add --new/],
+    [folder, /Did you mean .*[/\\]data\?/],
+    [join(top, 'dtaa'), /there is no such folder\. Did you mean .*[/\\]data\? For a new server, add --new/],
     [photos, /has no folder version-2 with the data of a server, but a\.png/],
-    [top, /Did you mean .*\/data\? For a new server, add --new/],
+    [top, /Did you mean .*[/\\]data\? For a new server, add --new/],
     [logs, /has logs, but no snapshot/],
   ] as const)
     await t.throwsAsync(restore([file, named], silent), { message: expected }, named)
@@ -114,8 +116,8 @@ test('a new server’s folder is empty, has its own files only, or is named as n
 test('a server doesn’t begin with an empty tree in a folder that has the files of another', async (t) => {
   const { top, data } = await written(t)
   const folder = join(data, 'version-2')
-  t.regex(await refused(t, folder), /has the files of a server \(snapshot\.0\).*Did you mean .*\/data\?/)
-  t.regex(await refused(t, join(top, 'new'), { dataLogDir: folder }), /Did you mean .*\/data\?/)
+  t.regex(await refused(t, folder), /has the files of a server \(snapshot\.0\).*Did you mean .*[/\\]data\?/)
+  t.regex(await refused(t, join(top, 'new'), { dataLogDir: folder }), /Did you mean .*[/\\]data\?/)
   const copy = join(top, 'copy')
   cpSync(folder, copy, { recursive: true })
   t.regex(await refused(t, copy), /Move them there/)

@@ -6,6 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import type { Txn } from '../../src/core/tree/txn.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
+import { onPosix } from '../support/skips.js'
 import { at, create, type FileContents, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
@@ -28,7 +29,7 @@ for (const [what, server] of Object.entries(odd))
     t.regex(report.advice.map(({ text }) => text).join(), /decide which of the trees/)
   })
 
-test.serial(
+onPosix(test.serial)(
   'a server with a hole and the newest writes gives them to the tree that is restored',
   async (t) => {
     const newest = { log: [...agreed.toSpliced(1, 1), ...writes(2, 4, 5)] }
@@ -56,7 +57,7 @@ test.serial('without logs, a parent that never changed shows which server has mi
   t.regex((await reportOf(makeFolders(temporaryFolder(t), ...servers))).sentence, /keep the tree of server 2/)
 })
 
-test.serial('the first command saves the files of every server', async (t) => {
+onPosix(test.serial)('the first command saves the files of every server', async (t) => {
   const servers = [{ log: agreed }, { log: agreed }, { log: agreed.toSpliced(1, 1) }]
   const { advice } = await reportOf(makeFolders(join(temporaryFolder(t), "an operator's copy"), ...servers))
   const cwd = temporaryFolder(t)

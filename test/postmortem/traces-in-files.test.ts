@@ -15,6 +15,7 @@ import type { Report } from '../../src/postmortem/report.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
 import { temporaryFolder } from '../support/folders.js'
+import { onPosix } from '../support/skips.js'
 import { at, create, type FileContents, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
@@ -321,7 +322,7 @@ test('logs in a folder of their own, and the lines of release 3.4 in another tim
   )
 })
 
-test('the advice has commands that work, however the folders are named', async (t) => {
+onPosix(test)('the advice has commands that work, however the folders are named', async (t) => {
   const folder = makeFolders(temporaryFolder(t), whole, whole, { log: all.toSpliced(1, 1) })
   rmSync(versionOf(folder, 1), { recursive: true })
   const { advice, unknowns } = await reportOf(

@@ -94,8 +94,11 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
     const saved = recover === undefined ? [] : saveLost(found, recover)
     progress(output, '')
     const advice = [...found.report.advice]
-    if (unpacker.hasUnpacked && advice.some(({ commands }) => commands.length > 0))
+    const hasCommands = advice.some(({ commands }) => commands.length > 0)
+    if (unpacker.hasUnpacked && hasCommands)
       advice.push({ text: 'The paths in these steps are those inside the archive.', commands: [] })
+    if (process.platform === 'win32' && hasCommands)
+      advice.push({ text: 'The commands in these steps need a POSIX shell, such as Git Bash.', commands: [] })
     const unknowns = [
       ...found.report.unknowns,
       ...search.setAside.map(
