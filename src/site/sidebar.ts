@@ -84,7 +84,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       title: 'Implement and test',
-      pages: ['writing-a-client', 'writing-a-server', 'testing-a-client', 'testing-a-server'],
+      pages: ['writing-a-client', 'writing-a-server', 'testing-a-client', 'testing-a-server', 'conform'],
     },
     {
       title: 'Inside zoospec',

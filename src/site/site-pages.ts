@@ -68,6 +68,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['check', 'Check'],
   ['prove', 'Prove'],
   ['testing-a-server', 'Test a server'],
+  ['conform', 'The conformance suites'],
   ['testing-a-client', 'Test a client'],
   ['simulation', 'Simulate'],
   ['several-machines', 'Use several machines'],

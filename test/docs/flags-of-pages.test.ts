@@ -14,8 +14,9 @@ const pages = [
   { page: 'docs/changing-the-protocol', verbs: [...checkerVerbs, 'conform peer'], others: ['--init', '--no'] },
   { page: 'docs/more-changes', verbs: [...checkerVerbs, 'traces'], others: [] },
   { page: 'docs/writing-a-server', verbs: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
+  { page: 'docs/testing-a-server', verbs: ['conform'], others: [] },
   {
-    page: 'docs/testing-a-server',
+    page: 'docs/conform',
     verbs: ['conform', 'conform peer', 'proxy', 'check'],
     others: ['--port', '--config'],
   },

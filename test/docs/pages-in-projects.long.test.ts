@@ -96,8 +96,8 @@ test('docs/embedded-server.md: its examples pass in Jest and Vitest, and so do t
   t.is(project.run(resolve('node_modules/vitest/vitest.mjs'), 'run', 'vitest.test'), 'passed')
 })
 
-test('docs/testing-a-server.md: its example passes', (t) => {
-  const project = projectOf(t, readFileSync('docs/testing-a-server.md', 'utf8'))
+test('docs/conform.md: its example passes', (t) => {
+  const project = projectOf(t, readFileSync('docs/conform.md', 'utf8'))
   t.is(project.run('--test', 'conformance.test.mjs'), 'passed')
 })
 

@@ -63,8 +63,8 @@ atNight(ifInstalled(canRun('3.9.6'), 'zookeeper', test.serial))(
   },
 )
 
-test('docs/testing-a-server.md shows what is found on Apache', (t) => {
-  const page = readFileSync('docs/testing-a-server.md', 'utf8')
+test('docs/conform.md shows what is found on Apache', (t) => {
+  const page = readFileSync('docs/conform.md', 'utf8')
   const shown =
     /^```console\n\$ npx zoospec conform peer .*? --real 3 --scenario (.*)\n[^]*?^  (.*)\n```$/m.exec(page)
   const [, file, last] = shown ?? []
