@@ -30,7 +30,7 @@ function manual(): string {
   const client = readFileSync(join(root, 'docs/client.md'), 'utf8')
   const [recipes = ''] = readFileSync(join(root, 'docs/recipes.md'), 'utf8').split('\n## What is checked')
   return withoutRules(`${client}\n${recipes}`)
-    .replace(/^\[spec\/client\].*\n`npm run task pack:client`.*\n/m, '')
+    .replace(/^\[Its rules\].*\n`npm run task pack:client`.*\n/m, '')
     .replaceAll(/ ?\[Rules\]\([^)]+\)| \(`npm run [^)]+\)/g, '')
     .replaceAll(/\]\((?:client|recipes)\.md(#[^)]+)\)/g, ']($1)')
     .replaceAll(/\[([^\]]+)\]\((?!https?:|#)[^)]+\)/g, '$1')
