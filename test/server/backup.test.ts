@@ -121,7 +121,7 @@ test('SERVICE-73, RESTORATION-11: an incomplete snapshot changes nothing', async
     t.is(error.problem, 'invalid')
     t.regex(error.message, /no whole snapshot: it /)
   }
-  const both = [server.backup.restore(createReadStream(file)), server.backup.restore(createReadStream(file))]
+  const both = [server.backup.restore(bytesOf(backup)), server.backup.restore(bytesOf(backup))]
   const [, second] = await Promise.allSettled(both)
   t.is((second as PromiseRejectedResult).reason.problem, 'busy')
   t.deepEqual(

@@ -1,6 +1,6 @@
 /** Certificates that somebody shows to somebody, and whether they are accepted. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 
 export interface JudgedChain {
   readonly name: string
@@ -32,7 +32,7 @@ export function judgedTable(folder: string, title: string): JudgedTable {
   const chains: JudgedChain[] = []
   const joined = (name: string, parts: readonly Part[]): string => {
     const file = join(folder, `${title}-${chains.length}-${name}.pem`)
-    const texts = parts.map((each) => (each.startsWith('/') ? readFileSync(each, 'utf8') : each))
+    const texts = parts.map((each) => (isAbsolute(each) ? readFileSync(each, 'utf8') : each))
     writeFileSync(file, texts.join(''))
     return file
   }
