@@ -22,7 +22,7 @@ This page lists where Apache ZooKeeper's server is known to depart from the rule
 
 ${formatTable(['harm', 'bugs', `without a known fix in ${newestRelease}`], counts)}
 
-- **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** that only the source does. Other releases may deviate too.
+- **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** means that we only found it by reading their source code. Other releases may deviate too.
 - If a bug has no link to an issue, we know of no report.
 - ${adviceLimit} Most other advice follows from the cause, and is untried.
 
@@ -39,17 +39,17 @@ ${formatBugs(bugsOf('unavailable'))}
 
 ## Withheld
 
-We publish neither the harm nor the code of the deviations from ${listRules(notes.filter(({ harm }) => harm === 'withheld'))}.
+We don't publish the harm, or the place in Apache's code, of the deviations from ${listRules(notes.filter(({ harm }) => harm === 'withheld'))}.
 
 ## Details
 
-As far as we know, ${details.length} further deviations cause none of these harms, although [clients can notice some of them](findings.md#clients). Each is described in a note below its rule. Rules of the class Hardening demand more than Apache promises, so not every departure from those has a note.
+As far as we know, ${details.length} further deviations cause none of these harms, although [clients can notice some of them](findings.md#clients). Each is described in a note below its rule. Rules of the class Hardening demand more than Apache promises, so not every departure from those rules has a note.
 
 ${formatChapters(notes)}
 
 ## Our repairs
 
-These rules have steps that are zoospec's own. Don't expect them of Apache's servers in a mixed ensemble.
+These rules contain steps that zoospec has added to the protocol. If an ensemble mixes both implementations, don't expect Apache's servers to take these steps.
 
 | rule | repair |
 | --- | --- |

@@ -24,7 +24,7 @@ export function lostWritesSection(losses: readonly ApacheBug[]): string {
 
 ZooKeeper acknowledges a write when a majority of its servers have it on disk. Yet ${losses.length} bugs of Apache's 3.8 and 3.9 can lose a write, or leave servers with different data. Most need a failure at a particular moment.${formatAnchor('seven-ways-in-which-zookeeper-lost-data')}
 
-For ${open.length} of them we know of no fix up to ${newestRelease}, the last [checked release](../spec/README.md#checked-releases). We observed ${observed.length} of those on servers of ${currentRelease} or later, and read the others in the source. If your servers differ already, [find out what happened](postmortem.md) before you restart or empty one.
+For ${open.length} of them we know of no fix up to ${newestRelease}, the last [checked release](../spec/README.md#checked-releases). We observed ${observed.length} of those on servers of ${currentRelease} or later, and found the others by reading the source code. If your servers differ already, [find out what happened](postmortem.md) before you restart or empty one.
 
 The descriptions use a few terms of the protocol. A *learner* is a follower or an observer. When it catches up with its leader, it receives either the missing writes (DIFF), an order to truncate its log (TRUNC), or a snapshot (SNAP). The packets NEWLEADER and UPTODATE end that exchange.<!-- repository --> \`npx zoospec explore\` plays each bug as an animation.<!-- /repository -->
 
