@@ -32,12 +32,12 @@ test('no upload has the requests of any other case that has stopped the server',
   for (const text of uploads(t, failing('', { rule: 'WIRE-44' }))) t.notRegex(text, / \/sent/)
 })
 
-test('a baseline without details accepts the same failure, and no other code or step', (t) => {
-  const args = baseline(t, [failing('destructive')])
-  const codes = [{}, { code: 'other' }, { line: 4 }].map(
+test('a baseline without details accepts a failure of the same step, but not of an earlier one', (t) => {
+  const args = baseline(t, [failing('destructive', { line: 4 })])
+  const codes = [{ line: 4 }, { line: 4, code: 'other' }, { line: 3 }].map(
     (more) => report([failing('destructive', more)], args).code,
   )
-  t.deepEqual(codes, [0, 1, 1])
+  t.deepEqual(codes, [0, 0, 1])
 })
 
 test('a failure without details keeps its level', (t) => {
