@@ -11,7 +11,8 @@ for (const [earlier, today, code] of [
   test(`${earlier} stands for ${today} only at setWatches, and not in that rule's own cases`, (t) => {
     const exitCodes = (tested: string, command: string) => {
       const [own] = parseCases(`# ${tested}: a case\na: ${command}`, 'own.txt')
-      const failed = (rule: string) => [{ ...fails(own!.name, 'wrong', { rule, code, line: 2 }), case: own! }]
+      // A failure that ends its case would accept any other at that step, whatever its rule.
+      const failed = (rule: string) => [{ ...fails(own!.name, 'wrong', { rule, code, line: 2, isDetail: true }), case: own! }]
       const waivers = ['', ' in "a case"', ` as "${code}"`].map((scope) =>
         waive(t, `${earlier}${scope}: known`),
       )

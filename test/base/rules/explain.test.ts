@@ -80,7 +80,7 @@ test('a known bug is found by the number of its report', (t) => {
 
 test('a bug that only a deviation names is found by its number', (t) => {
   for (const asked of ['ZOOKEEPER-5094', '5094'])
-    t.regex(explain(asked).text, /docs\/deviations\.md:\d+\n {2}rule +BROADCAST-64\n/)
+    t.regex(explain(asked).text, /^BROADCAST-64 [^]*ZOOKEEPER-5094/)
 })
 
 test('a field of a transaction or a packet is found with its rows and rules', (t) => {

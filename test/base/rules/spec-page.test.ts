@@ -69,7 +69,7 @@ test('rows are read by their header; parts are the whole page', (t) => {
 })
 
 test('a report quotes the whole of a rule', (t) => {
-  t.true(formatRule('SESSION-12').includes('that it has or learns of.'))
+  t.regex(formatRule('SESSION-12'), /\(a\)[^]*\(b\)[^]*\(c\)/)
   t.true(formatRule('WIRE-45').includes('\n           | getEphemerals | success'))
   t.deepEqual(readRules('.'), rules())
 })
