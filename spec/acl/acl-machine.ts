@@ -1,10 +1,10 @@
 /**
- * The three decisions of access control (ACL-20 to ACL-44), each an event with an ordered list of checks. `JUDGE` checks a
- * permission, `GIVE` validates the ACL of a create or setACL, and `PROVE` authenticates an `auth` request. The final state is
- * the result. `acl-model.ts` evaluates the same lists through `decide`.
+ * This machine makes the three decisions of access control (ACL-20 to ACL-44). Each decision is an event with an ordered list
+ * of checks. `JUDGE` checks a permission, `GIVE` validates the ACL of a create or setACL, and `PROVE` authenticates an `auth`
+ * request. The final state that the machine reaches is the result. `acl-model.ts` evaluates the same lists through `decide`.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -43,7 +43,7 @@ export type AclEvent =
 export const usersOf = ({ settings, identities }: Client): readonly Id[] =>
   identities.filter(({ scheme }) => userSchemesOf(settings).includes(scheme))
 
-/** `when` makes an xstate guard of a function of (client, event). */
+/** `when` turns a function of (client, event) into an xstate guard. */
 const { when } = named<Client, AclEvent>()
 /** Makes a guard that holds if the id of any entry in the new ACL is wrong. */
 const someId = (isWrong: (id: AskedAcl['id'], client: Client) => boolean) =>
@@ -74,7 +74,7 @@ export const guards = {
   certificateIsKnown: when<'PROVE'>(
     ({ identities }, proof) => proof.scheme === 'x509' && identities.some(({ scheme }) => scheme === 'x509'),
   ),
-  // The scheme `ensemble` proves no identity. A client sends it to verify that it has reached the right ensemble.
+  // The scheme `ensemble` adds no identity. A client sends it only to verify that it has reached the right ensemble.
   namesNoEnsemble: when<'PROVE'>(({ settings }, { scheme }) => !namesEnsemble(scheme, settings)),
   ensembleIsOwn: when<'PROVE'>(({ settings }, { auth }) => isOwnEnsemble(auth, settings)),
   listHasNoEntry: when<'GIVE'>((_, { acl }) => acl === null || acl.length === 0),

@@ -1,11 +1,11 @@
 /**
- * The identities of one connection as states: proofs add identities, and none is removed (ACL-12). `acl-model.ts` decides what
- * an `auth` request proves. A model test compares every transition with the server.
- * A proof is any authentication: an `auth` request, a SASL exchange or a TLS certificate.
+ * This machine tracks the identities of one connection. Authentication adds identities, and nothing removes them (ACL-12). A
+ * "proof" is any authentication: an `auth` request, a SASL exchange or a TLS certificate. `acl-model.ts` decides which
+ * identities an `auth` request establishes. A model-based test compares every transition with the server.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `when` makes a guard of a function of (context, event), and `does` an action that updates the context
- * with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `when` turns a function of (context, event) into a guard, and `does` turns such a function into an
+ * action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -18,7 +18,7 @@ export type IdentitiesEvent =
   /** A certificate or a SASL exchange has proved these identities. */
   | { readonly type: 'PROVED'; readonly identities: readonly Id[] }
 
-/** The identities after a proof; undefined if it proves nothing. */
+/** Returns the connection's identities after an authentication, or undefined if the authentication fails. */
 const after = ({ identities, settings }: AclContext, event: IdentitiesEvent): readonly Id[] | undefined =>
   event.type === 'AUTH'
     ? authenticate(event.scheme, event.auth, identities, settings)
@@ -40,7 +40,10 @@ const otherEnsemble = {
   meta: { rule: 'ACL-35', way: 'error' },
 } as const
 
-/** Each list tries `provesNothing` first, so `after` is defined in this guard and in `add`. */
+/**
+ * Each list of transitions handles a failed authentication (`provesNothing`) before it tries this transition. So `after`
+ * never returns undefined in this guard or in the action `add`.
+ */
 const superDigest = {
   guard: 'isSuperAfterwards',
   target: 'superUser',

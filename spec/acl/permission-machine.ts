@@ -1,10 +1,11 @@
 /**
- * The permission check of one request. The machine finds the permission that the request needs, and whether the ACL of the
- * znode or of its parent decides (ACL-50). The checks of `acl-machine.ts` follow, as states.
+ * This machine checks the permission of one request. It first finds the permission that the request needs, and whether to
+ * look in the ACL of the znode or of its parent (ACL-50). It then makes the checks of `acl-machine.ts`, which appear here as
+ * states.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
- * action that updates the context with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `brief` is the transition's short label. `when` turns a function of (context, event) into a guard,
+ * and `does` turns such a function into an action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -20,12 +21,15 @@ import { type AclContext, decide, guards as aclGuards } from './acl-machine.js'
 import { aliasEarlierStates } from './earlier-states.js'
 
 export interface PermissionContext extends AclContext {
-  /** The ACL that decides, and the bits of `Perms` of which the request needs one. */
+  /** The ACL to check, and a mask of `Perms` bits. The ACL must grant the client at least one of those permissions. */
   readonly acl: readonly Acl[]
   readonly perms: number
 }
 
-/** A request that has passed the checks before its permission (`check-order.ts`), with the ACLs of its znode and the parent. */
+/**
+ * A request that has passed all checks that precede the permission check (see `check-order.ts`). The event carries the ACLs
+ * of the request's znode and of that znode's parent.
+ */
 export interface PermissionEvent {
   readonly type: 'REQUEST'
   readonly op: Request['op']
@@ -33,7 +37,10 @@ export interface PermissionEvent {
   readonly parent: readonly Acl[]
 }
 
-/** The operations that the machine decides. It gets a multi part by part, and `deleteContainer` is always refused. */
+/**
+ * The operations whose permission this machine checks. A multi is left out because each of its parts is checked separately,
+ * and `deleteContainer` because it is always refused.
+ */
 export type DecidedOperation = Exclude<
   OperationWith<{ on: 'tree' | 'watches' }> | 'sync',
   'multi' | 'multiRead' | 'deleteContainer'
@@ -54,7 +61,8 @@ true satisfies Covers<(typeof requests)[keyof typeof requests][number], DecidedO
 const { when, does } = named<PermissionContext, PermissionEvent>()
 const is = (ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
 
-// The machine `acl` decides whether an ACL permits a client. The guards here ask it, and tell its reasons apart.
+// The machine in `acl-machine.ts` decides whether an ACL permits a client. The guards here call that decision, and also find
+// out which reason applied, because each reason has its own transition here.
 const exemptions = ['aclIsSkipped', 'listIsEmpty', 'clientIsSuper'] as const
 const question = ({ acl, perms }: PermissionContext) => ({ type: 'JUDGE', acl, perms }) as const
 const holds = (reason: keyof typeof aclGuards, context: PermissionContext) =>
@@ -79,7 +87,7 @@ export const permissionMachine = setup({
     isExists: when(({ settings }, { op }) => op === 'exists' && settings.existsNeedsRead === true),
     isGetAcl: is(requests.getAcl),
     isSetAcl: is(requests.setAcl),
-    // `exists` gets here only in releases in which it needs no READ, because `isExists` is tried first.
+    // `isExists` is tried first, so an `exists` reaches this guard only in releases where it doesn't need READ.
     needsNone: is(requests.none),
     aclIsSkipped: passes('aclIsSkipped'),
     listIsEmpty: passes('listIsEmpty'),
@@ -185,7 +193,8 @@ export const permissionMachine = setup({
           guard: 'aclIsSkipped',
           target: 'permitted',
           description: 'no: the server has skipACL',
-          // `brief` answers another question: the overview diagram merges this state and the next into one box, "exempt?".
+          // `brief` says "yes" although the description says "no", because the overview diagram merges this state and the
+          // next into one box that asks the opposite question, "exempt?".
           meta: { rule: 'ACL-20', brief: 'yes' },
         },
         {

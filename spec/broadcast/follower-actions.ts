@@ -1,14 +1,15 @@
 /**
- * The guards and actions of `follower-machine.ts`, for followers and observers. Each is a pure function of the context and an
- * event.
- * During synchronization a proposal is "kept": buffered in `notLogged`. "Members" are a configuration. A learner "sees" one
- * when it is proposed, and "activates" it when it is committed.
+ * This file contains the guards and actions of `follower-machine.ts`, for followers and observers. Each is a pure function of
+ * the context and an event. To "keep" a proposal is to buffer it in `notLogged` during synchronization. "Members" means a
+ * configuration of the ensemble. A learner "sees" a configuration when it is proposed, and "activates" it when it is
+ * committed.
  *
- * A learner "starts over" if TRUNC would have to cut its snapshot, which is impossible. It sets `startsOver`, reconnects,
- * and reports the zxid 0, so that the leader sends its whole history. Its disk stays as it is until that history is saved.
+ * A learner "starts over" if a TRUNC would have to remove transactions from its snapshot, which is impossible. It sets
+ * `startsOver`, reconnects, and reports the zxid 0, so that the leader sends its entire history. The learner's disk stays as
+ * it is until that history is saved.
  *
- * `database` is the state in memory, `disk` survives a crash, and `toLog` queues the writes to the log. `send` and `close`
- * only record an effect in the returned context.
+ * `database` is the state in memory, `disk` is the state that survives a crash, and `toLog` queues the writes to the log.
+ * `send` and `close` do no I/O: they only record an effect in the returned context.
  */
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
@@ -30,23 +31,23 @@ export type SyncMode = 'DIFF' | 'TRUNC' | 'SNAP'
 /** A learner: a follower, or an observer. */
 export interface FollowerContext extends Store, Effects {
   readonly leader: Sid
-  /** The leader's epoch from LEADERINFO; 0 before. */
+  /** The leader's epoch, or 0 until LEADERINFO has arrived. */
   readonly epoch: number
   readonly syncMode: SyncMode | null
   /** The zxid of TRUNC, after which the log is cut. */
   readonly truncateTo: Zxid
-  /** Proposals of the synchronization that are neither logged nor applied yet, oldest first. */
+  /** The proposals that were received during synchronization and are neither logged nor applied yet, oldest first. */
   readonly notLogged: readonly Txn[]
   /** How many of the first proposals in `notLogged` are committed. */
   readonly committed: number
   /** After UPTODATE: proposals that wait for their COMMIT, oldest first. */
   readonly pending: readonly Txn[]
   /**
-   * The configuration from NEWLEADER that UPTODATE will activate. Null and absent both mean none: the field stays absent in
-   * an ensemble without reconfiguration.
+   * The configuration that arrived with NEWLEADER, and that UPTODATE will activate. Both null and a missing field mean that
+   * there is no such configuration. In an ensemble without reconfiguration, the field is always missing.
    */
   readonly sentMembers?: Configuration | null
-  /** It began as a follower, because its pending configuration promotes it from observer (RECONFIGURATION-47). */
+  /** True if this observer joined as a follower, because its pending configuration makes it a voter (RECONFIGURATION-47). */
   readonly isPromoted?: true
 }
 
@@ -63,7 +64,7 @@ export type FollowerEvent =
   | { readonly type: 'CLIENT'; readonly request: number }
   /** The connection to the leader has ended. */
   | { readonly type: 'CLOSED'; readonly from: Sid }
-  /** The learner gives up its leader: it has heard nothing for too long, or refuses a packet (BROADCAST-67). */
+  /** The learner leaves its leader, because it has heard nothing for too long or has refused a packet (BROADCAST-67). */
   | { readonly type: 'GIVE_UP' }
   | Arrival<LeaderPacket>
 
@@ -128,13 +129,14 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
 }
 
 /**
- * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own, because that learner may have
- * a committed write that the leader lacks (BROADCAST-27).
+ * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own, because that learner may
+ * have a committed write that the leader lacks (BROADCAST-27).
  *
- * A learner that starts over reports the zxid 0, which would defeat that check (BROADCAST-41). Suppose that both have the
- * currentEpoch 3, the learner has the write (3, 7), and the leader only (3, 5). The learner would seem to be behind, count for
- * the leader's quorum, and lose the write. So a learner that hides writes of epoch 3 or later claims the epoch 4. Only a leader
- * whose currentEpoch is at least 4 counts it then, and such a leader has all committed writes of epoch 3.
+ * A learner that starts over reports the zxid 0, which would defeat that check (BROADCAST-41). Suppose that both servers have
+ * the currentEpoch 3, the learner's last write is (3, 7), and the leader's is (3, 5). The learner would seem to be behind,
+ * count toward the leader's quorum, and lose the write. To prevent this, a learner whose zxid 0 hides writes of epoch 3 or
+ * later reports the currentEpoch 4. Then only a leader whose currentEpoch is at least 4 counts the learner, and such a leader
+ * has all committed writes of epoch 3.
  */
 export function ackEpoch(follower: FollowerContext): FollowerContext {
   const { currentEpoch } = follower.disk
@@ -143,8 +145,8 @@ export function ackEpoch(follower: FollowerContext): FollowerContext {
 }
 
 /**
- * Sends ACKEPOCH for an epoch that the learner had accepted before. The currentEpoch -1 tells the leader not to count it.
- * Otherwise two leaders could each get a quorum for the same epoch.
+ * Sends ACKEPOCH for an epoch that the learner had already accepted, perhaps from another leader. It reports the currentEpoch
+ * -1, which tells the leader not to count this learner. Otherwise two leaders could each get a quorum for the same epoch.
  */
 export const ackEpochAgain = (follower: FollowerContext): FollowerContext => answerEpoch(follower, -1)
 
@@ -155,8 +157,8 @@ export const beginDiff = (follower: FollowerContext): FollowerContext => ({ ...f
 export const startsOver = (follower: FollowerContext): boolean => follower.startsOver
 
 /**
- * A learner that starts over treats the leader's transactions as if they followed a SNAP of an empty tree. It applies them
- * in memory, and a snapshot of the result replaces the disk's content.
+ * A learner that starts over (reconnects as an empty server) behaves as if it had received a SNAP of an empty tree. It
+ * applies the leader's transactions in memory, and then replaces the content of its disk with a snapshot of the result.
  */
 export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
   ...follower,
@@ -168,7 +170,7 @@ export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
 export const isWithinSnapshot = ({ disk }: FollowerContext, { zxid }: On<'TRUNC'>): boolean =>
   zxid >= 0 && zxid < disk.snapshot.zxid
 
-/** A snapshot can't be truncated. So the learner reconnects as an empty server, and gets the leader's whole history. */
+/** A snapshot can't be truncated, so the learner reconnects as an empty server and receives the leader's entire history. */
 export const startOver = (follower: FollowerContext): FollowerContext => ({ ...follower, startsOver: true })
 
 export const beginTrunc = (follower: FollowerContext, { zxid }: On<'TRUNC'>): FollowerContext => ({
@@ -190,8 +192,9 @@ export const takeSnapshotOver = (follower: FollowerContext, { zxid, txns }: On<'
 })
 
 /**
- * Whether a packet after SNAP repeats a transaction that the snapshot contains. Repeats come before anything later is
- * applied, so the committed log, which SNAP has emptied, must still be empty.
+ * Whether a packet that follows SNAP repeats a transaction that the snapshot already contains. The leader sends such repeats
+ * before any newer transaction. So a packet counts as a repeat only while the committed log is still as empty as SNAP left
+ * it.
  */
 export const isInSnapshot = (
   { syncMode, database }: FollowerContext,
@@ -209,8 +212,9 @@ function lastQueued({ notLogged, pending, database }: FollowerContext): Zxid {
 export const hasPossibleZxid = (_: FollowerContext, { zxid }: On<'TRUNC' | 'SNAP'>): boolean => zxid >= 0
 
 /**
- * BROADCAST-67c: false for a packet that a learner should refuse, by `GIVE_UP`. That is no MUST, so the machine can also take one
- * whose zxid is possible. A variant's leader may rely on that, as one that continues in the next epoch does.
+ * Returns false for a packet that a learner should refuse with `GIVE_UP` (BROADCAST-67c). The rule only recommends this, so
+ * the machine may also accept such a packet if its zxid is a possible one. A variant may rely on that, for example if its
+ * leader continues into the next epoch.
  */
 export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean {
   const { epoch, pending, toLog, disk } = follower
@@ -232,7 +236,10 @@ export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean
   }
 }
 
-/** BROADCAST-67d: whether a learner may refuse a transaction that the machine takes. */
+/**
+ * Whether a transaction is meant for the other kind of learner, such as an INFORM sent to a follower. The machine accepts
+ * such a transaction, but a learner may also refuse it (BROADCAST-67d).
+ */
 export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, isServing: boolean): boolean {
   if (!('txn' in event) || !isNextProposal(follower, event)) return false
   if (event.type === 'PROPOSAL') return isObserver(follower) && isServing
@@ -240,7 +247,10 @@ export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, 
   return !isObserver(follower) || notLogged.length > committed || pending.length > 0
 }
 
-/** A learner that accepted a gap would lack a transaction, while its last zxid claims that it has all. */
+/**
+ * Whether a transaction directly follows the last one received. A learner that accepted a gap would lack a transaction,
+ * although its last zxid would suggest that its history is complete.
+ */
 export const isNextProposal = (
   follower: FollowerContext,
   { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
@@ -264,7 +274,10 @@ export const isDiffAndNextProposal = (
   event: On<'INFORM' | 'INFORMANDACTIVATE'>,
 ): boolean => isDiff(follower) && isNextProposal(follower, event)
 
-/** RECONFIGURATION-22: a kept reconfig isn't stored yet. It would replace a pending configuration that may be committed. */
+/**
+ * Buffers a proposal. If it is a reconfig, its configuration isn't stored yet, because that would overwrite a pending
+ * configuration that may already be committed (RECONFIGURATION-22).
+ */
 export const keepProposal = (
   follower: FollowerContext,
   { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
@@ -283,7 +296,10 @@ export const keepInform = (
   event: On<'INFORM' | 'INFORMANDACTIVATE'>,
 ): FollowerContext => keepCommit(keepProposal(follower, event))
 
-/** After SNAP and TRUNC, committed proposals are applied in memory; the following snapshot contains them. */
+/**
+ * After SNAP or TRUNC, a committed proposal is applied only in memory. The snapshot that is saved at NEWLEADER will include
+ * it.
+ */
 export const applyKept = (follower: FollowerContext): FollowerContext => {
   const [txn, ...rest] = follower.notLogged
   return txn === undefined ? follower : { ...applyAll(follower, [txn]), notLogged: rest }
@@ -299,11 +315,14 @@ export const isOfEpoch = ({ epoch }: FollowerContext, event: On<'NEWLEADER'>): b
 /** After SNAP and TRUNC, committed proposals were applied in memory only, so a snapshot must make them durable. */
 export const needsSnapshot = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isDiff(follower)
-/** Whether a learner has committed proposals of a DIFF, which it must log before it acknowledges NEWLEADER. */
+/** Whether a DIFF has delivered committed proposals, which the learner must log before it acknowledges NEWLEADER. */
 export const hasCommitted = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && follower.committed > 0
 
-/** RECONFIGURATION-41: stores NEWLEADER's configuration before the history, if it is newer than the active one. */
+/**
+ * Stores the configuration from NEWLEADER if it is newer than the active one. This happens before the synchronized history is
+ * written to disk (RECONFIGURATION-41).
+ */
 export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER'>): FollowerContext => {
   if (members === undefined) return follower
   // RECONFIGURATION-40: UPTODATE must not activate a configuration whose proposal is uncommitted, and may still be lost.
@@ -318,20 +337,26 @@ export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER
 
 export const writeSnapshot = (follower: FollowerContext): FollowerContext => saveSnapshot(follower)
 
-/** Saves the synchronized database as a snapshot, and empties the log: the leader sends later proposals again. */
+/**
+ * Saves the synchronized database as a snapshot. The old log can be emptied, because the leader sends any later proposals
+ * again.
+ */
 export const writeSynchronized = (follower: FollowerContext): FollowerContext => {
   const saved = saveSnapshot(follower)
   return { ...saved, startsOver: false, disk: { ...saved.disk, log: [] } }
 }
 
-/** Writes what DIFF committed to the log and to memory. */
+/** Appends the committed proposals of a DIFF to the log, and applies them in memory. */
 export const logCommitted = (follower: FollowerContext): FollowerContext => {
   const committed = follower.notLogged.slice(0, follower.committed)
   const logged = applyAll(append(follower, committed), committed)
   return { ...logged, notLogged: follower.notLogged.slice(follower.committed), committed: 0 }
 }
 
-/** RECONFIGURATION-41: only now does it drop a pending configuration that the leader lacks. Its old log may have had that reconfig. */
+/**
+ * Writes the new epoch. Only now does the learner drop a pending configuration that the leader lacks, because until now its
+ * log may still have contained the reconfig that proposed it (RECONFIGURATION-41).
+ */
 export const writeCurrentEpoch = (follower: FollowerContext): FollowerContext => ({
   ...follower,
   ensemble: see(follower.ensemble, follower.sentMembers ?? undefined),
@@ -342,12 +367,12 @@ export const writeCurrentEpoch = (follower: FollowerContext): FollowerContext =>
 export const ackNewLeader = (follower: FollowerContext): FollowerContext =>
   send(follower, follower.leader, { type: 'ACK', zxid: makeZxid(follower.epoch, 0) })
 
-/** UPTODATE gets the same ACK as NEWLEADER, with the zxid (epoch, 0). */
+/** The learner acknowledges UPTODATE with the same packet as NEWLEADER: an ACK with the zxid (epoch, 0). */
 export const ackUptodate = ackNewLeader
 
 /**
- * On UPTODATE: applies the committed part of `notLogged`, and leaves the rest to wait for COMMIT. A follower queues both
- * parts for its log, and an observer only the committed one.
+ * Handles UPTODATE. The committed proposals in `notLogged` are applied, and the others wait for their COMMIT. A follower
+ * queues all of them for its log, while an observer queues only the committed ones.
  */
 export const startServing = (follower: FollowerContext): FollowerContext => {
   const committed = follower.notLogged.slice(0, follower.committed)
@@ -364,7 +389,7 @@ export const startServing = (follower: FollowerContext): FollowerContext => {
   }
 }
 
-/** The members after UPTODATE: those of NEWLEADER, or those that were committed since. */
+/** The configuration that is active after UPTODATE: the one from NEWLEADER, unless a later one has been committed since. */
 const activeAfter = ({ ensemble, sentMembers }: FollowerContext, committed: readonly Txn[]): Ensemble =>
   committed.reduce(
     (known, txn) => activate(known, proposedBy(txn)),
@@ -372,8 +397,8 @@ const activeAfter = ({ ensemble, sentMembers }: FollowerContext, committed: read
   )
 
 /**
- * Whether the configuration after UPTODATE leaves this learner its role, and its leader a vote (RECONFIGURATION-33,
- * RECONFIGURATION-42).
+ * Whether this learner keeps its role, and its leader is still a voter, in the configuration that UPTODATE activates
+ * (RECONFIGURATION-33, RECONFIGURATION-42).
  */
 export const isInPlace = (follower: FollowerContext): boolean => {
   const after = activeAfter(follower, follower.notLogged.slice(0, follower.committed))
@@ -410,9 +435,9 @@ export const activateMembers = (follower: FollowerContext): FollowerContext => {
 }
 
 /**
- * Whether a committed reconfig "moves" this learner: gives it another leader or role (RECONFIGURATION-31,
- * RECONFIGURATION-33). The packet's `leads` is true if the present leader stays. `txn` is the reconfig, by default the
- * oldest pending proposal.
+ * Whether a committed reconfig "moves" this learner, which means that it gets another leader or another role
+ * (RECONFIGURATION-31, RECONFIGURATION-33). The packet's field `leads` is true if the current leader stays. `txn` is the
+ * reconfig, and defaults to the oldest pending proposal.
  */
 export const isMoved = (
   follower: FollowerContext,
@@ -452,8 +477,9 @@ export const logOldest = (follower: FollowerContext): FollowerContext => {
 }
 
 /**
- * Runs after `logOldest`. An earlier ACK could commit a write that a crash then loses. Observers acknowledge nothing. Nor
- * is a zxid with the counter 0 acknowledged here: it is the start of an epoch, and no proposal.
+ * Acknowledges the proposal that `logOldest` has just written. An ACK sent before the disk write could commit a transaction
+ * that a crash then loses. Observers send no ACK. A zxid with the counter 0 isn't acknowledged here either, because it marks
+ * the start of an epoch and is not a proposal.
  */
 export const ackLogged = (follower: FollowerContext): FollowerContext => {
   const zxid = lastLogged(follower.disk)
@@ -462,7 +488,7 @@ export const ackLogged = (follower: FollowerContext): FollowerContext => {
     : send(follower, follower.leader, { type: 'ACK', zxid })
 }
 
-/** The write of the oldest record has failed. Later records are dropped too, or the log would have a gap. */
+/** Handles a failure to write the oldest queued record. The later records are dropped too, or the log would have a gap. */
 export const loseOldest = (follower: FollowerContext): FollowerContext => ({ ...follower, toLog: [] })
 
 export const forwardRequest = (follower: FollowerContext, { request }: On<'CLIENT'>): FollowerContext =>
@@ -477,8 +503,8 @@ export const closeConnection = (follower: FollowerContext): FollowerContext =>
   close(follower, follower.leader)
 
 /**
- * Reloads the database from disk after an interrupted synchronization. Otherwise the server would vote with transactions that
- * it has only in memory. It also stops reporting itself as empty (BROADCAST-41).
+ * Reloads the database from disk after an interrupted synchronization. Otherwise the server's next vote would claim
+ * transactions that it has only in memory. The server also stops reporting itself as empty (BROADCAST-41).
  */
 export const forgetSynchronization = (follower: FollowerContext): FollowerContext => ({
   ...reload(follower),

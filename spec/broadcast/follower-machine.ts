@@ -1,18 +1,20 @@
 /**
- * The machine of a learner (a follower or an observer), from the election's result to the loss of its leader. It has Zab's
- * phases: discovery, synchronization, broadcast. `follower-actions.ts` has the guards and actions.
- * Events with the name of a Zab packet come from the leader. `WRITE` completes the disk write that a state waits for, and `LOG`
- * that of a proposal. They are events of their own, so that a crash can come before or after each.
- * The learner refuses a packet that no transition takes, and leaves by `GIVE_UP` (BROADCAST-67).
+ * This machine describes a learner (a follower or an observer), from the end of the election to the loss of its leader. It
+ * goes through Zab's phases: discovery, synchronization and broadcast. Its guards and actions are in `follower-actions.ts`.
  *
- * To "keep" a proposal is to buffer it in memory. "Members" are a configuration. A learner "starts over" if TRUNC would cut
- * its snapshot: it reconnects as an empty server. It is "in place" if the new configuration changes neither its role nor
- * its leader.
+ * Events that are named after a Zab packet come from the leader. `WRITE` completes the disk write that a state waits for, and
+ * `LOG` completes the logging of a proposal. They are separate events so that a crash can happen before or after each write.
+ * If no transition accepts a packet, the learner refuses it and leaves its role with `GIVE_UP` (BROADCAST-67).
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` and `carries` are their labels for a transition and its packet. `durable` marks a disk write.
- * `isException` marks a rare alternative, which a user's patch of the event's main transition leaves alone. `when` makes a
- * guard of a function of (context, event), and `does` an action that updates the context with its result.
+ * To "keep" a proposal is to buffer it in memory. "Members" means a configuration of the ensemble. A learner "starts over",
+ * which means that it reconnects as an empty server, if a TRUNC would have to cut its snapshot. It is "in place" if a new
+ * configuration changes neither its role nor its leader.
+ *
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. The diagrams label a transition with `brief`, and its packet with `carries`. `durable` marks a disk
+ * write. `isException` marks a rare alternative, which stays unchanged when a user patches the event's main transition.
+ * `when` turns a function of (context, event) into a guard, and `does` turns such a function into an action that updates the
+ * context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -143,7 +145,8 @@ export const followerMachine = setup({
             ],
           },
         },
-        // ACKEPOCH waits for the disk. Otherwise a crash could erase the promise, and the learner could follow an older leader.
+        // The learner sends ACKEPOCH only once the epoch is on disk. Otherwise a crash could erase its promise to reject
+        // older epochs, and it could then follow an older leader.
         acceptingEpoch: {
           description: 'a promise: no older leader from now on',
           on: {
@@ -303,7 +306,7 @@ export const followerMachine = setup({
           },
         },
         // The history goes to disk before the epoch. Otherwise a crash could leave the new epoch with an old log, and this
-        // server could win an election without committed writes (ZOOKEEPER-4643).
+        // server could win an election although it lacks committed writes (ZOOKEEPER-4643).
         writingEpoch: {
           description: "stores that it has this epoch's history",
           on: {

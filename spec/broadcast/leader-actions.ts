@@ -1,11 +1,12 @@
 /**
- * The guards and actions of `leader-machine.ts`, by Zab's phases. Each is a pure function of the context and an event.
- * `advance` moves one learner to its next stage (`learner-handler-machine.ts`). `joined` adds a server to a set, if it is a
- * voter. `note` records a fact for the invariants. "Members" are a configuration.
+ * This file contains the guards and actions of `leader-machine.ts`, grouped by Zab's phases. Each is a pure function of the
+ * context and an event. `advance` moves one learner to its next stage (see `learner-handler-machine.ts`). `joined` adds a
+ * server to a set if that server is a voter. `note` records a fact for the invariants to check. "Members" means a
+ * configuration of the ensemble.
  *
- * The stages are `informed` (has sent its info), `offered` (was sent LEADERINFO), `waiting` (for the epoch's quorum),
- * `synchronizing`, `newLeader` (was sent NEWLEADER), `acked` and `uptodate`. `forward` sends a packet to the learners that
- * match, or queues it for those in synchronization.
+ * A learner's stages are `informed` (it has sent its info), `offered` (it was sent LEADERINFO), `waiting` (until a quorum
+ * accepts the epoch), `synchronizing`, `newLeader` (it was sent NEWLEADER), `acked` and `uptodate`. `forward` sends a packet
+ * to the learners that match a filter, but queues it for those that are still being synchronized.
  */
 import { close, note, send } from './effects.js'
 import {
@@ -55,7 +56,10 @@ export const beginLeading = (leader: LeaderContext): LeaderContext => ({
   connected: [leader.sid],
 })
 
-/** Registers a learner while the epoch is still open: it can raise the epoch, and a voter counts for the quorum. */
+/**
+ * Registers a learner before the new epoch is chosen. The learner's accepted epoch may raise the new epoch, and if the
+ * learner is a voter, it counts toward the quorum.
+ */
 export const addLearner = (leader: LeaderContext, event: Info): LeaderContext => {
   const known = keepLearner(leader, event)
   return {
@@ -65,7 +69,7 @@ export const addLearner = (leader: LeaderContext, event: Info): LeaderContext =>
   }
 }
 
-/** Only registers a learner. One that connects after the epoch was chosen doesn't change it. */
+/** Registers a learner without changing the epoch, because the epoch is fixed once it has been chosen. */
 export const keepLearner = (leader: LeaderContext, { type, from, configVersion }: Info): LeaderContext => {
   const known = newcomer(leader, from, type === 'OBSERVERINFO')
   return configVersion === undefined ? known : at(known, from, { configVersion })
@@ -102,9 +106,9 @@ export const isOffered = (leader: LeaderContext, { from }: { readonly from: Sid 
   learnerOf(leader, from)?.stage === 'offered'
 
 /**
- * Whether a learner is ahead of this leader: a later epoch, or the same one and a later zxid. It may have committed writes
- * that the leader lacks, and synchronizing it would erase them. `mayBeAhead` exempts servers without an active vote during
- * a reconfiguration.
+ * Whether a learner is ahead of this leader, because it has a later epoch, or the same epoch and a later zxid. Such a learner
+ * may have committed writes that the leader lacks, and synchronizing it would erase them. During a reconfiguration,
+ * `mayBeAhead` exempts servers that have no vote in the active configuration.
  */
 export const isAhead = (leader: LeaderContext, { from, currentEpoch, lastZxid }: On<'ACKEPOCH'>): boolean =>
   isOffered(leader, { from }) &&
@@ -116,8 +120,9 @@ export const refuse = (leader: LeaderContext, { from }: { readonly from: Sid }):
   close(dropLearner(leader, { from }), from)
 
 /**
- * The servers that have accepted the epoch, after this ACKEPOCH. A learner that had accepted it before (epoch -1) doesn't
- * count, or two leaders could get a quorum for one epoch. Nor does one that has lost its disk (zxid -1), and can't know.
+ * Returns the servers that have accepted the epoch, including the sender of this ACKEPOCH. A sender that had already accepted
+ * the epoch (it reports the epoch -1) doesn't count, or two leaders could get a quorum for one epoch. A sender that has lost
+ * its disk (zxid -1) doesn't count either, because it can't know which epochs it has accepted.
  */
 const acceptedBy = (
   leader: LeaderContext,
@@ -154,8 +159,8 @@ export const synchronizeAll = (leader: LeaderContext, chooser: SyncChooser): Lea
     .reduce((syncing, { sid, lastZxid }) => synchronize(syncing, sid, lastZxid, chooser), leader)
 
 /**
- * Queues what a learner lacks, then the outstanding proposals (BROADCAST-36). The same step subscribes it to new proposals and
- * commits. Otherwise it would miss those in between.
+ * Queues the transactions that a learner lacks, followed by the outstanding proposals (BROADCAST-36). The learner is
+ * subscribed to new proposals and commits at the same moment, so that it can't miss any in between.
  */
 export function synchronize(
   leader: LeaderContext,
@@ -163,7 +168,8 @@ export function synchronize(
   lastZxid: Zxid,
   chooser: SyncChooser,
 ): LeaderContext {
-  // `packets` is null if the learner needs a snapshot. `upTo` is its last zxid after the packets or the snapshot.
+  // `packets` is null if the learner needs a snapshot. `upTo` is the last zxid that the learner will have once it has
+  // received the packets or the snapshot.
   const { packets, upTo } = chooser(leader, { sid, lastZxid })
   const outstanding = isObserving(leader, sid) ? [] : leader.outstanding
   const proposals = outstanding
@@ -178,7 +184,10 @@ export function synchronize(
   })
 }
 
-/** Whether a learner waits for its packets and NEWLEADER, and may get them (RECONFIGURATION-46). */
+/**
+ * Whether a learner is waiting for its synchronization packets and NEWLEADER, and is allowed to receive them. It isn't
+ * allowed to if it would skip a configuration (RECONFIGURATION-46).
+ */
 export const isSynchronizing = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): boolean =>
   learnerOf(leader, event.to)?.stage === 'synchronizing' && !wouldSkipMembers(leader, event)
 
@@ -186,8 +195,8 @@ export const refuseOutdated = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>
   refuse(leader, { from: to })
 
 /**
- * Sends the snapshot, if there is one, then the queued packets, then NEWLEADER (BROADCAST-37). With `holds`, uncommitted
- * proposals stay queued until UPTODATE, which some Apache releases need (BROADCAST-36).
+ * Sends the snapshot if there is one, then the queued packets, then NEWLEADER (BROADCAST-37). If the event sets `holds`,
+ * uncommitted proposals stay queued until UPTODATE, which some Apache releases need (BROADCAST-36).
  */
 export const sendSynchronization = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
   const { to } = event
@@ -215,8 +224,8 @@ export function newLeader(leader: LeaderContext): LeaderPacket {
 }
 
 /**
- * The SNAP packet, if the learner needs one. The snapshot is fuzzy: it has some transactions that were applied while it was
- * taken. `fuzzy` lists their request numbers.
+ * Returns the SNAP packet if the learner needs one. The snapshot is fuzzy, which means that it includes some transactions
+ * that were applied while it was being taken. `fuzzy` lists the request numbers of those transactions.
  */
 export function snapshotFor(
   { database }: LeaderContext,
@@ -251,7 +260,7 @@ export const addSynced = (leader: LeaderContext, { from }: On<'ACK'>): LeaderCon
 
 // Broadcast
 
-/** The leader is established: its history is now the service's, and its zxids begin anew. */
+/** Establishes the leader. Its history becomes the history of the service, and its zxids restart at (epoch, 0). */
 export const establish = (leader: LeaderContext): LeaderContext => {
   const zxid = makeZxid(leader.epoch, 0)
   const established = { ...leader, lastProposed: zxid, lastCommitted: zxid }
@@ -289,8 +298,8 @@ export const propose = (leader: LeaderContext, { request }: { readonly request: 
   proposeTxn(leader, { zxid: leader.lastProposed + 1, request })
 
 /**
- * Sends a proposal to the followers, and queues it for the leader's log. During a reconfiguration, `alsoNeeding` stores
- * the old voters with it as `earlier`, because it needs their quorum too.
+ * Sends a proposal to the followers, and queues it for the leader's log. During a reconfiguration, the proposal also needs a
+ * quorum of the old voters, so `alsoNeeding` stores those voters in the proposal's field `earlier`.
  */
 function proposeTxn(leader: LeaderContext, txn: Txn): LeaderContext {
   const proposed: LeaderContext = {
@@ -351,7 +360,10 @@ export const proposeMembers = (
   return proposeTxn({ ...leader, ensemble: see(leader.ensemble, proposedBy(txn)) }, txn)
 }
 
-/** Commits the proposals that a quorum has on disk. It stops at the first without one, because later transactions build on it. */
+/**
+ * Commits, in order, the proposals that a quorum has on disk. It stops at the first proposal that lacks a quorum, because
+ * later transactions build on that proposal.
+ */
 export const commitAcked = (leader: LeaderContext): LeaderContext => {
   const [first, ...rest] = leader.outstanding
   // `mayCommit` is false once a reconfig has taken this leader's vote away.
@@ -367,7 +379,7 @@ export const commitAcked = (leader: LeaderContext): LeaderContext => {
     const leads = txn.members.participants.includes(leader.sid)
     const told = forward(committed, { type: 'COMMITANDACTIVATE', zxid: txn.zxid, leads }, isFollower)
     const informed = forward(told, { type: 'INFORMANDACTIVATE', txn, leads }, isObserver)
-    // A learner whose NEWLEADER carried this configuration has had to wait for its commit, and gets UPTODATE now.
+    // If a learner's NEWLEADER carried this configuration, its UPTODATE had to wait for this commit, and is sent now.
     return commitAcked(sendUptodate(activateMembers(informed, proposedBy(txn), first.acks)))
   }
   const told = forward(committed, { type: 'COMMIT', zxid: txn.zxid }, isFollower)
@@ -378,12 +390,12 @@ export const writeSnapshot = (leader: LeaderContext): LeaderContext => saveSnaps
 
 // Leaving
 
-/** The write of the oldest record has failed. Later records are dropped too, or the log would have a gap. */
+/** Handles a failure to write the oldest queued record. The later records are dropped too, or the log would have a gap. */
 export const loseOldest = (leader: LeaderContext): LeaderContext => ({ ...leader, toLog: [] })
 
 /**
- * Removes a learner with its ACKs. When it returns, TRUNC may cut outstanding proposals from its log. An old ACK could then
- * commit a write that no quorum has on disk.
+ * Removes a learner and forgets its ACKs. When the learner reconnects, a TRUNC may remove outstanding proposals from its log.
+ * If its old ACK still counted, the leader could commit a write that no quorum has on disk.
  */
 export const dropLearner = (leader: LeaderContext, { from }: { readonly from: Sid }): LeaderContext => ({
   ...leader,

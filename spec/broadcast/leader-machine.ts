@@ -1,14 +1,16 @@
 /**
- * A leader's machine, from the election's result to the loss of its quorum. It has Zab's phases: discovery, synchronization,
- * broadcast. `leader-actions.ts` has the guards and actions. Learners can connect at any time, so each has its own stage in the
- * context (`learner-handler-machine.ts`).
+ * This machine describes a leader, from the end of the election to the loss of its quorum. It goes through Zab's phases:
+ * discovery, synchronization and broadcast. Its guards and actions are in `leader-actions.ts`. Learners can connect at any
+ * time, so the context tracks a separate stage for each learner (see `learner-handler-machine.ts`).
  *
- * Events with the name of a Zab packet come from a learner. The others are local. `WRITE` completes the disk write of an epoch,
- * and `LOG` that of a proposal. `CLIENT` is a write of the leader's own client, and `CLOSED` the end of a learner's connection.
+ * Events that are named after a Zab packet come from a learner, and the other events are local. `WRITE` means that an epoch
+ * has reached the disk, and `LOG` that a proposal has. `CLIENT` is a write from one of the leader's own clients. `CLOSED`
+ * means that a learner's connection has ended.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` and `carries` are their labels for a transition and its packet. `durable` marks a disk write.
- * `when` makes a guard of a function of (context, event), and `does` an action that updates the context with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. The diagrams label a transition with `brief`, and its packet with `carries`. `durable` marks a disk
+ * write. `when` turns a function of (context, event) into a guard, and `does` turns such a function into an action that
+ * updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -19,15 +21,16 @@ import type { LeaderContext, LeaderEvent } from './leader-context.js'
 const { when, does } = named<LeaderContext, LeaderEvent>()
 
 /**
- * How learners join once a quorum has accepted the epoch. A late one is offered the epoch at once. Every learner, late or
- * not, is synchronized in two steps, because taking a snapshot takes time. First `synchronizeWaiting` or `synchronizeLate`
- * chooses and queues its packets. Then the local event SYNCHRONIZED sends them, and NEWLEADER.
+ * These transitions let learners join after a quorum has accepted the epoch. A learner that connects this late is offered the
+ * epoch at once. Every learner, late or not, is synchronized in two steps, because taking a snapshot takes time. First
+ * `synchronizeWaiting` or `synchronizeLate` chooses and queues the learner's packets. Then the local event SYNCHRONIZED sends
+ * those packets, followed by NEWLEADER.
  */
 const joiningLearners = {
   FOLLOWERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   OBSERVERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   ACKEPOCH: { guard: 'isOffered', actions: 'synchronizeLate', meta: { rule: 'BROADCAST-29' } },
-  // The packets are ready at the leader. The learner has none of them yet.
+  // Despite its name, this event only means that the packets are ready to send. The learner has none of them yet.
   SYNCHRONIZED: [
     {
       guard: 'isSynchronizing',
@@ -43,14 +46,17 @@ const joiningLearners = {
   ],
 } as const
 
-/** In every state, a learner is either admitted or refused. */
+/** In every state, the leader refuses a learner whose configuration is newer than its own. */
 const refusingNewer = {
   guard: 'hasNewerMembers',
   actions: 'refuseNewerMembers',
   meta: { rule: 'BROADCAST-68', clause: 'a', isException: true },
 } as const
 
-/** A write gets the next zxid of the epoch; if there is none, the leader leaves, and a new election gives a new epoch. */
+/**
+ * A write gets the next zxid of the epoch. If the epoch has run out of zxids, the leader steps down, so that a new election
+ * starts a new epoch.
+ */
 const proposing = [
   {
     guard: 'isCounterUsedUp',
@@ -96,9 +102,9 @@ export const leaderMachine = setup({
   },
   actions: {
     beginLeading: does(actions.beginLeading),
-    // Three actions register a learner. While the epoch is open, `addLearner` also counts it for the quorum, and raises
-    // the epoch above the learner's. While the chosen epoch is being written, `keepLearner` only registers it. Afterwards,
-    // `addLateLearner` also sends it the epoch.
+    // Three actions register a learner. Before the epoch is chosen, `addLearner` also counts the learner toward the quorum,
+    // and raises the new epoch above the learner's accepted epoch. While the chosen epoch is being written to disk,
+    // `keepLearner` only registers the learner. After that write, `addLateLearner` also sends it the epoch.
     addLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLearner),
     keepLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.keepLearner),
     addLateLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLateLearner),
@@ -127,8 +133,8 @@ export const leaderMachine = setup({
     dropLearner: does<'CLOSED'>(actions.dropLearner),
     closeLearners: does(actions.closeLearners),
     flushLog: does(actions.flushLog),
-    // On leaving, the server applies its logged but uncommitted proposals. Its next vote carries the last applied zxid,
-    // which must cover every proposal that it has acknowledged.
+    // When it steps down, the server applies the proposals that are logged but not committed. Its next vote carries its last
+    // applied zxid, which must cover every proposal that the server has acknowledged.
     catchUpWithLog: does(actions.catchUpWithLog),
   },
 }).createMachine({
@@ -184,8 +190,8 @@ export const leaderMachine = setup({
             ],
           },
         },
-        // The leader counts itself in the epoch's quorum, so it writes the epoch first. Otherwise, after a crash, it could
-        // accept the same epoch again from another leader.
+        // The leader counts itself toward the epoch's quorum, so it first writes the epoch to its own disk. Otherwise, after
+        // a crash, it could accept the same epoch again from another leader.
         acceptingEpoch: {
           description: 'writes the epoch to its own disk first',
           on: {
@@ -214,7 +220,8 @@ export const leaderMachine = setup({
             FOLLOWERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             OBSERVERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             ACKEPOCH: [
-              // Such a learner may have committed writes that this leader lacks. Synchronizing it would erase them.
+              // A learner that is ahead may have committed writes that this leader lacks, and synchronizing it would erase
+              // them.
               { guard: 'isAhead', actions: 'refuse', meta: { rule: 'BROADCAST-27' } },
               {
                 guard: 'makesQuorumAccepted',
@@ -237,7 +244,7 @@ export const leaderMachine = setup({
     synchronization: {
       initial: 'writingEpoch',
       states: {
-        // Followers can have everything on disk before the leader itself.
+        // Followers may acknowledge NEWLEADER before the leader has written its own epoch, so this state accepts ACKs too.
         writingEpoch: {
           description:
             "and sends each follower what it lacks. If a quorum gets it, the leader's whole log survives, even uncommitted writes",

@@ -1,10 +1,11 @@
 /**
- * A learner's connection on the leader, from the learner's first packet to broadcast. A leader has one for each learner. The
- * leader decides when a step is possible, because it depends on all learners; this machine defines the order of the steps.
- * It corresponds to Apache's `LearnerHandler`. In the descriptions, "it" is the learner.
+ * This machine describes the leader's view of one learner's connection, from the learner's first packet to the broadcast
+ * phase. It corresponds to Apache's `LearnerHandler`, and a leader runs one for each learner. This machine only defines the
+ * order of the stages. The leader decides when a learner advances, because that depends on the other learners too. In the
+ * descriptions, "it" is the learner.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import { setup } from 'xstate'
 
@@ -14,7 +15,7 @@ export type LearnerHandlerEvent =
   | { readonly type: 'OFFER' }
   /** The learner has accepted the epoch, but no quorum has yet. */
   | { readonly type: 'WAIT' }
-  /** The leader chooses what the learner lacks, and collects it. */
+  /** The leader works out which transactions the learner lacks, and collects them. */
   | { readonly type: 'SYNCHRONIZE' }
   /** Everything that the learner lacks has been sent, followed by NEWLEADER. */
   | { readonly type: 'SENT' }
@@ -60,7 +61,7 @@ const config = {
         },
       },
     },
-    // From here on it gets new proposals and commits (BROADCAST-36).
+    // From this stage on, the learner also gets new proposals and commits (BROADCAST-36).
     synchronizing: {
       description: 'the leader looks up what it lacks',
       on: {

@@ -1,11 +1,11 @@
 /**
- * Transitions that several states or events of `follower-machine.ts` share. In a list, the first whose guard holds is taken.
- * Guards and actions are in `follower-actions.ts`. To "keep" a packet is to buffer it in memory during synchronization.
- * "Members" are a configuration.
+ * This file contains transitions that several states or events of `follower-machine.ts` share. In a list of transitions, the
+ * first whose guard holds is taken. The guards and actions are in `follower-actions.ts`. To "keep" a packet is to buffer it
+ * in memory during synchronization. "Members" means a configuration of the ensemble.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `isException` marks a rare alternative, which a user's patch of the event's main transition leaves
- * alone.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `isException` marks a rare alternative, which stays unchanged when a user patches the event's main
+ * transition.
  */
 
 /** A disk error during synchronization: the learner leaves, and reloads its database from disk. */
@@ -22,13 +22,16 @@ export const inSnapshot = {
   meta: { rule: 'BROADCAST-42', isException: true },
 } as const
 
-/** A commit before NEWLEADER is buffered after DIFF, and applied after SNAP or TRUNC. A reconfig is activated only by UPTODATE. */
+/**
+ * Handles a commit that arrives before NEWLEADER. If the synchronization began with DIFF, the commit is buffered. If it began
+ * with SNAP or TRUNC, the commit is applied at once. In both cases, a new configuration only becomes active at UPTODATE.
+ */
 export const committing = [
   { guard: 'isDiffAndCommitOfKept', actions: 'keepCommit', meta: { rule: 'BROADCAST-44' } },
   { guard: 'isCommitOfKept', actions: 'applyKept', meta: { rule: 'BROADCAST-44' } },
   inSnapshot,
 ] as const
-/** An observer's INFORM before NEWLEADER is a proposal and its commit in one. */
+/** Handles an observer's INFORM that arrives before NEWLEADER, treating it as a proposal followed by its commit. */
 export const informing = [
   { guard: 'isDiffAndNextProposal', actions: 'keepInform', meta: { rule: 'BROADCAST-44' } },
   { guard: 'isNextProposal', actions: 'applyInform', meta: { rule: 'BROADCAST-44' } },
@@ -47,11 +50,12 @@ export const keepingInform = {
 } as const
 
 /**
- * A reconfig commits during broadcast. If it "moves" the learner to another role or leader, the learner leaves. Before the
- * next election, `flushLog` writes its waiting records, and `catchUpWithLog` applies the rest of its log.
+ * Handles the commit of a reconfig during broadcast. If the reconfig "moves" the learner to another role or leader, the
+ * learner returns to the election. Before it does, `flushLog` writes its queued records, and `catchUpWithLog` applies the
+ * rest of its log.
  *
- * Followers get COMMITANDACTIVATE. Observers get INFORMANDACTIVATE: `informMembers` activates its configuration, and
- * `takeInform` applies its transaction.
+ * Followers receive COMMITANDACTIVATE. Observers receive INFORMANDACTIVATE, for which `informMembers` activates the
+ * configuration and `takeInform` applies the transaction.
  */
 export const activating = {
   COMMITANDACTIVATE: [

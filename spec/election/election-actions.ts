@@ -1,11 +1,11 @@
 /**
- * The actions of `election-machine.ts` (fast leader election). Each is a pure function that returns the changed fields of a
- * server's state. A round is Apache's `electionEpoch`, a proposal is a looking server's current vote, and to settle is to
- * decide on a leader.
+ * This file contains the actions of `election-machine.ts` (fast leader election). Each is a pure function that returns the
+ * changed fields of a server's state. A "round" is Apache's `electionEpoch`, a "proposal" is the current vote of a server
+ * that is looking for a leader, and to "settle" is to decide on a leader.
  *
- * `own` is the server's epoch and last zxid. `received` has the votes of this round (Apache's `recvset`), and `established`
- * those of servers that lead or follow (`outofelection`). `outbox` has the notifications to send. `supporters` records the
- * deciding quorum for the invariants.
+ * `own` is the server's epoch and last zxid. `received` stores the votes of this round (Apache's `recvset`), and
+ * `established` stores the votes of servers that already lead or follow (`outofelection`). `outbox` lists the notifications
+ * to send. `supporters` records the quorum behind the decision, so that the invariants can check it.
  */
 import { put, supportersInRound, supportersOfProposal, supportersOutside } from './tally.js'
 import {
@@ -26,7 +26,7 @@ type NotificationEvent = On<'NOTIFICATION'>
 /** Clears the fields that only a looking server needs. */
 const looksNoMore = { last: null, received: [], established: [] } as const
 
-/** Begins the next round: proposes itself, drops all votes, and notifies everyone (ELECTION-23). */
+/** Begins the next round. The server proposes itself, drops all received votes, and notifies the other voters (ELECTION-23). */
 export function beginRound(context: ElectionContext, { history }: On<'START' | 'LOOK'>): Change {
   const { server } = context
   const began = {
@@ -34,8 +34,8 @@ export function beginRound(context: ElectionContext, { history }: On<'START' | '
     round: context.round + 1,
     own: history,
     vote: firstVote(server, history),
-    // `last` is the vote from before this round, or the first vote after a start. It serves only to answer observers
-    // (ELECTION-62). Without observers it stays null, which saves the model checker states.
+    // `last` is the server's vote from before this round, or its first vote if it has just started. It is only used to answer
+    // observers (ELECTION-62). Without observers it stays null, so that the model checker has fewer states to visit.
     last: server.ensemble.observers.length === 0 ? null : (context.vote ?? firstVote(server, history)),
     received: [],
     established: [],
@@ -52,7 +52,10 @@ export function tellAll(context: ElectionContext): Change {
   return { outbox: others.map((to): Send => ({ to, notification })) }
 }
 
-/** A voter of only the pending configuration starts with a vote for nobody. After a timeout, it proposes itself (ELECTION-26). */
+/**
+ * A server that is a voter only in the pending configuration starts by voting for nobody. After a timeout, this action makes
+ * it propose itself (ELECTION-26).
+ */
 export function nominate({ server, vote }: ElectionContext): Change {
   return server.isVoter && vote?.leader === nobody ? { vote: { ...vote, leader: server.sid } } : {}
 }
@@ -69,8 +72,8 @@ export function record({ received }: ElectionContext, notification: Notification
 }
 
 /**
- * Joins a later round, and proposes the better of the notification's vote and its own first one (ELECTION-34). It drops the old
- * round's votes, because their senders may have changed them since.
+ * Joins a later round. The server proposes either the sender's vote or its own first vote, whichever is better (ELECTION-34).
+ * It drops the old round's votes, because their senders may have changed them since.
  */
 export function joinRound(
   context: ElectionContext,
@@ -84,7 +87,7 @@ export function joinRound(
   return { round: joined.round, vote, received: [heardFrom(notification)], ...tellAll(joined) }
 }
 
-/** Answers a server in an earlier round with this round (ELECTION-33). */
+/** Answers a sender that is in an earlier round with this server's round and vote, so that it can catch up (ELECTION-33). */
 export function answerLagging(context: ElectionContext, { from }: NotificationEvent): Change {
   return { outbox: [{ to: from, notification: proposal(context) }] }
 }
@@ -97,7 +100,7 @@ export function answer({ server, vote, round }: ElectionContext, { from }: Notif
   return { outbox: [{ to: from, notification: { state, vote, round } }] }
 }
 
-/** While looking, answers an observer with the vote on which it settled before this round (ELECTION-62). */
+/** While this server is looking for a leader, it answers an observer with its vote from before this round (ELECTION-62). */
 export function answerNonVoter(
   { server, own, last, round }: ElectionContext,
   { from }: NotificationEvent,
@@ -106,7 +109,10 @@ export function answerNonVoter(
   return { outbox: [{ to: from, notification: { state: 'looking', vote, round } }] }
 }
 
-/** Stores the vote of a server that leads or follows. If it has this round, it counts in the round too (ELECTION-51, ELECTION-55). */
+/**
+ * Stores the vote of a sender that already leads or follows. If the sender is in this server's round, the vote also counts as
+ * a vote of that round (ELECTION-51, ELECTION-55).
+ */
 export function remember(context: ElectionContext, notification: NotificationEvent): Change {
   const { round, established } = context
   const isOfRound = notification.round === round
@@ -116,18 +122,21 @@ export function remember(context: ElectionContext, notification: NotificationEve
   }
 }
 
-/** No better vote has arrived during the final wait: settles on the proposal (ELECTION-46). */
+/** Makes the current proposal final, because no better vote has arrived during the final wait (ELECTION-46). */
 export function settle(context: ElectionContext): Change {
   return { ...looksNoMore, supporters: supportersOfProposal(context) }
 }
 
-/** Settles without an election on the successor that the old leader named in a reconfig (RECONFIGURATION-32). */
+/**
+ * Accepts the successor that the old leader chose during a reconfig as the new leader, without an election
+ * (RECONFIGURATION-32).
+ */
 export function voteForNamed({ vote, own }: ElectionContext, { leader }: On<'NAMED'>): Change {
   const { zxid, peerEpoch } = vote ?? own
   return { ...looksNoMore, vote: { leader, zxid, peerEpoch }, supporters: [] }
 }
 
-/** Settles on a leader of this round on which others have settled already (ELECTION-52, ELECTION-56). */
+/** Accepts the leader that other servers have already elected in this round (ELECTION-52, ELECTION-56). */
 export function followRound(context: ElectionContext, notification: NotificationEvent): Change {
   const supporters = supportersInRound(context, heardFrom(notification))
   return { ...looksNoMore, vote: notification.vote, supporters }
@@ -139,7 +148,10 @@ export function followEstablished(context: ElectionContext, notification: Notifi
   return { ...looksNoMore, vote: notification.vote, round: notification.round, supporters }
 }
 
-/** Puts the leader's new epoch into the settled vote, so that a joining server gets matching answers from all (ELECTION-58). */
+/**
+ * Puts the leader's new epoch into this server's final vote, so that a server that joins later receives the same vote from
+ * every member of the ensemble (ELECTION-58).
+ */
 export function updateEpoch({ vote }: ElectionContext, { peerEpoch }: On<'ESTABLISHED'>): Change {
   return { vote: vote === null ? null : { ...vote, peerEpoch } }
 }
@@ -149,7 +161,10 @@ export function useMembers({ server }: ElectionContext, { ensemble }: On<'RECONF
   return { server: serverOf(server.sid, ensemble) }
 }
 
-/** Abandons this round, and begins the next (ELECTION-77). Observers still get the vote from before the search (ELECTION-62). */
+/**
+ * Abandons this round and begins the next (ELECTION-77). Observers are still answered with the vote that this server had
+ * before it began to look for a leader (ELECTION-62).
+ */
 export function restartRound(
   context: ElectionContext,
   { history = context.own }: On<'RECONFIGURED'>,

@@ -1,9 +1,11 @@
 /**
- * The guards of `election-machine.ts` (fast leader election): pure functions of a server's state and a notification. A round is
- * Apache's `electionEpoch`, and a proposal is a looking server's current vote.
+ * This file contains the guards of `election-machine.ts` (fast leader election). They are pure functions of a server's state
+ * and a notification. A "round" is Apache's `electionEpoch`, and a "proposal" is the current vote of a server that is looking
+ * for a leader.
  *
- * `own` is the server's epoch and last zxid. `received` has the votes of this round, and `established` those of servers
- * that lead or follow. `isEnough` tests for a quorum. The parameter `order` lets a user replace the comparison of votes.
+ * `own` is the server's epoch and last zxid. `received` stores the votes of this round, and `established` stores the votes of
+ * servers that already lead or follow. `isEnough` tests for a quorum. The parameter `order` lets a user replace the
+ * comparison of votes.
  */
 import {
   isEnough,
@@ -28,21 +30,22 @@ export function isFromLooking(_: ElectionContext, { state }: NotificationEvent):
   return state === 'looking'
 }
 
-/** ELECTION-33: the sender looks in an earlier round. Its vote may be stale, so it doesn't count. */
+/** Whether the sender is looking for a leader in an earlier round. Its vote may be stale, so it doesn't count (ELECTION-33). */
 export function isLagging(context: ElectionContext, notification: NotificationEvent): boolean {
   return notification.state === 'looking' && notification.round < context.round && !joinsAnyRound(context)
 }
 
 /**
- * ELECTION-27: a server that a reconfig is adding, and that votes for nobody yet, adopts even an earlier round. The others
- * ignore a vote for nobody, so they would never move to its round.
+ * A server that a reconfig is adding, and that still votes for nobody, adopts the sender's round even if that round is
+ * earlier (ELECTION-27). The other servers ignore a vote for nobody, so they would never move up to the new server's round.
  */
 const joinsAnyRound = ({ server, vote }: ElectionContext): boolean =>
   vote?.leader === nobody && isJoining(server)
 
 /**
- * ELECTION-32: ignores observing senders, and votes for non-voters. A server that may have lost its data (`unknownZxid`) takes
- * no part in a round: it could help to elect a leader that lacks a write which it once acknowledged.
+ * Whether a notification is ignored (ELECTION-32), as it is if the sender is observing or votes for a non-voter. A looking
+ * sender is also ignored if either server may have lost its data (`unknownZxid`). Such a server must not take part in a
+ * round, because it could help to elect a leader that lacks a write which the server once acknowledged.
  */
 export function isIgnored(context: ElectionContext, notification: NotificationEvent): boolean {
   const { server, own } = context
@@ -53,8 +56,9 @@ export function isIgnored(context: ElectionContext, notification: NotificationEv
 }
 
 /**
- * ELECTION-28: whether this is the first vote of a later round, from an observer that doesn't know of its pending promotion. Its
- * vote may be needed, and it adopts no proposal of an earlier round.
+ * Whether this is a first vote in a later round, sent by an observer that doesn't know yet that it is being promoted to a
+ * voter (ELECTION-28). This server must join that round, because it may need the sender's vote, and the sender adopts no
+ * proposal from an earlier round.
  */
 const isFromObserverAhead = ({ server, round }: ElectionContext, heard: NotificationEvent): boolean =>
   heard.state === 'looking' &&
@@ -63,15 +67,18 @@ const isFromObserverAhead = ({ server, round }: ElectionContext, heard: Notifica
   !isActive({ sid: heard.from, ensemble: server.ensemble })
 
 /**
- * ELECTION-34: whether the server must switch to the sender's round. Despite the name, that round is an earlier one in the
- * case of `joinsAnyRound`.
+ * Whether the server must switch to the sender's round (ELECTION-34). That is normally a later round, but it can be an
+ * earlier one if `joinsAnyRound` holds.
  */
 export function isOfLaterRound(context: ElectionContext, notification: NotificationEvent): boolean {
   const { state, round } = notification
   return state === 'looking' && (round > context.round || (round < context.round && joinsAnyRound(context)))
 }
 
-/** ELECTION-40: whether a looking sender's vote beats this server's proposal. Earlier guards have handled other rounds. */
+/**
+ * Whether a looking sender's vote beats this server's proposal (ELECTION-40). The rounds aren't compared here, because
+ * earlier guards have already handled votes of other rounds.
+ */
 export function isBetterProposal(
   context: ElectionContext,
   notification: NotificationEvent,
@@ -81,8 +88,9 @@ export function isBetterProposal(
 }
 
 /**
- * ELECTION-44: whether a notification is dropped during the final wait for a better vote, even if it has a later round or
- * comes from a leader. Non-voters and lagging senders are excluded, because they still need their answers.
+ * Whether a notification is dropped during the final wait, because its vote isn't better (ELECTION-44). That applies even if
+ * it has a later round or comes from a leader. Notifications from non-voters and from earlier rounds aren't dropped, because
+ * their senders still need a response.
  */
 export function isNothingBetter(
   context: ElectionContext,
@@ -96,7 +104,10 @@ export function isNothingBetter(
   )
 }
 
-/** ELECTION-42. A server that may have lost its data counts no votes, not even its own (ELECTION-22). */
+/**
+ * Whether a quorum agrees with this server's proposal (ELECTION-42). A server that may have lost its data counts no votes,
+ * not even its own (ELECTION-22).
+ */
 export function hasQuorum(context: ElectionContext): boolean {
   return context.own.zxid !== unknownZxid && isEnough(context, supportersOfProposal(context))
 }
@@ -112,8 +123,9 @@ export function isDecidedInRound(context: ElectionContext, notification: Notific
 }
 
 /**
- * ELECTION-54, RECONFIGURATION-44: a quorum already follows the sender's leader, in whichever round (Apache's `outofelection`).
- * The leader must confirm it, because its followers may not have noticed its crash yet.
+ * Whether a quorum already follows the sender's leader, regardless of the round (ELECTION-54, RECONFIGURATION-44; Apache's
+ * `outofelection`). The leader itself must confirm that it leads, because it may have crashed without its followers noticing
+ * yet.
  */
 export function isDecidedOutside(context: ElectionContext, notification: NotificationEvent): boolean {
   return (

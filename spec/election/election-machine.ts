@@ -1,13 +1,14 @@
 /**
- * One server in fast leader election: it looks for a leader, settles on one, and answers servers that still look. A round is
- * Apache's `electionEpoch`. Guards and actions are in `election-guards.ts` and `election-actions.ts`.
+ * This machine describes one server in fast leader election. The server looks for a leader, settles on one, and then answers
+ * the servers that are still looking. A "round" is Apache's `electionEpoch`. The guards and actions are in
+ * `election-guards.ts` and `election-actions.ts`.
  *
  * The caller sends LOOK when the server's role ends, and ESTABLISHED when the leader's new epoch is established. RESEND and
  * SETTLE are timeouts. In a list of transitions, the first whose guard holds is taken.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
- * action that updates the context with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `brief` is the transition's short label. `when` turns a function of (context, event) into a guard,
+ * and `does` turns such a function into an action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -62,7 +63,7 @@ export const electionSetup = setup({
   },
 })
 
-/** In each role, a server answers those that still look. */
+/** Whether it leads, follows or observes, a server answers the servers that are still looking for a leader. */
 const settled = {
   on: {
     NOTIFICATION: [
@@ -215,8 +216,8 @@ export const electionConfig = {
             },
           },
         },
-        // Apache's `finalizeWait`. The machine has no clock, so SETTLE ends the wait. A better vote falls through to the
-        // transitions of `looking` (ELECTION-45).
+        // This state is Apache's `finalizeWait`. The machine has no clock, so the event SETTLE ends the wait. A better vote
+        // matches no transition here, so the parent state `looking` handles it (ELECTION-45).
         settling: {
           description: 'waits 200 ms for a better vote',
           on: {

@@ -1,11 +1,12 @@
 /**
- * The life of a local session: it ends, or becomes global before it owns a znode. It is touched and renewed like any session
- * (`session-machine.ts`), but only by its own server. After `global` it is like any session.
- * The empty actions are effects, which the caller performs by name. To "order" is to propose a transaction, to "welcome" is to
- * accept a handshake, and to "own" is to create an ephemeral znode.
+ * This machine describes the life of a local session, which either ends or becomes global before it owns a znode. It is
+ * touched and renewed like any session (see `session-machine.ts`), but only by its own server. Once it reaches the state
+ * `global`, it behaves like any other session. The empty actions are effects, which the caller recognizes by name and
+ * performs. To "order" is to propose a transaction, to "welcome" is to accept a handshake, and to "own" is to create an
+ * ephemeral znode.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import { setup } from 'xstate'
 
@@ -19,9 +20,9 @@ export type LocalSessionEvents =
   | { readonly type: 'ASK_TO_OWN' }
   /** The createSession transaction that makes it global has taken effect. */
   | { readonly type: 'CREATED' }
-  /** A handshake on its own server names it. */
+  /** The client reconnects to the server that holds the session. */
   | { readonly type: 'RENEW_HERE' }
-  /** A handshake on another server names it. */
+  /** The client reconnects to another server. */
   | { readonly type: 'RENEW_ELSEWHERE' }
   | { readonly type: 'CLOSE' }
   | { readonly type: 'OVERDUE' }
@@ -58,7 +59,8 @@ export const localSessionMachine = setup({
       description: 'opened without a transaction',
       meta: { rule: 'SESSION-90' },
       on: {
-        // A local session ends without a transaction, so nothing would delete its ephemeral znodes.
+        // A session must become global before it creates an ephemeral znode. A local session ends without a transaction, so
+        // nothing would delete that znode.
         ASK_TO_OWN: [
           {
             guard: 'mayBecomeGlobal',

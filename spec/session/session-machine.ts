@@ -1,11 +1,11 @@
 /**
- * A session's life on its server, from its handshake to the transaction that ends it.
- * The empty actions are effects, which the service performs by name: `welcome` accepts a handshake, and `orderCloseSession`
- * proposes that transaction.
+ * This machine describes the life of a session on its server, from its handshake to the transaction that ends it. The empty
+ * actions are effects, which the service model recognizes by name and performs. For example, `welcome` accepts a handshake,
+ * and `orderCloseSession` proposes the closing transaction.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
- * action that updates the context with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `brief` is the transition's short label. `when` turns a function of (context, event) into a guard,
+ * and `does` turns such a function into an action that updates the context with its result.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -20,9 +20,12 @@ export type ConnectionId = number
 export interface SessionContext {
   readonly id: SessionId
   readonly settings: SessionSettings
-  /** The timeout that the last handshake negotiated (SESSION-26, SESSION-43). A new leader resets it to the first one (SESSION-72). */
+  /**
+   * The timeout that the last handshake negotiated (SESSION-26, SESSION-43). A new leader resets it to the timeout with which
+   * the session was created (SESSION-72).
+   */
   readonly timeOut: number
-  /** When it becomes overdue unless it is touched before; a multiple of tickTime (SESSION-30). */
+  /** The time at which the session becomes overdue, unless it is touched first. It is a multiple of tickTime (SESSION-30). */
   readonly expiresAt: number
   /** The connection that it is on, if any. */
   readonly connection: ConnectionId | null
@@ -57,11 +60,11 @@ export type SessionEvents =
   /** The server checks for overdue sessions. */
   | { readonly type: 'CHECK_EXPIRY'; readonly now: number }
   /**
-   * The leader has lost a learner, or gets no report from it. The session may have been there, on `connection`. This
-   * changes nothing, because the client may still move to another server.
+   * The leader has lost a learner, or gets no report from it. The session's client may have been attached to that learner
+   * through `connection`. This event changes nothing, because the client may still move to another server.
    */
   | { readonly type: 'LEARNER_SILENT'; readonly connection: ConnectionId }
-  /** A new leader begins to serve. Its history has the session's createSession, with this timeout, and no closeSession. */
+  /** A new leader begins to serve. Its history contains the session's createSession, with this timeout, but no closeSession. */
   | { readonly type: 'NEW_LEADER'; readonly timeOut: number; readonly now: number }
   /** The client asks to close the session. */
   | { readonly type: 'CLOSE' }
@@ -81,7 +84,8 @@ function shakeHands(
 }
 
 /**
- * The transitions of both `attached` and `detached`. A queued request can touch the session after its connection has ended.
+ * Builds the transitions that `attached` and `detached` share. TOUCH is among them, because a queued request can touch the
+ * session after its connection has ended.
  * @param expiry the description of the expiry in diagrams
  */
 const whileOpen = (expiry: string) =>
@@ -112,8 +116,8 @@ export const sessionMachine = setup({
     touch: does<'TOUCH'>(({ timeOut, settings }, { now }) => ({
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
     })),
-    // A new leader doesn't know the last touch, and clients couldn't ping during the election. An old deadline could expire a
-    // live client.
+    // A new leader restarts the timeout, because it doesn't know when the session was last touched, and clients couldn't ping
+    // during the election. Keeping the old deadline could expire the session of a live client.
     restartTimeout: does<'NEW_LEADER'>(({ settings }, { timeOut, now }) => ({
       timeOut,
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
@@ -225,8 +229,8 @@ export const sessionMachine = setup({
         },
       },
     },
-    // closeSession is already proposed. A client that could reconnect now would trust ephemeral znodes that are about to be
-    // deleted.
+    // The closeSession transaction is already proposed, so reconnections are refused. A client that could reconnect now would
+    // rely on ephemeral znodes that are about to be deleted.
     closing: {
       description: 'its end is decided: no client can renew it',
       on: {

@@ -1,11 +1,11 @@
 /**
- * The life of one watch as its client sees it, over all connections of the session. The service steps it for each watch
- * (`watch-lives.ts`), and the checker compares it with the server's tables (`watch-tables-machine.ts`).
- * The `tell…` actions stand for notifications.
+ * This machine describes the life of one watch as its client sees it, across all connections of the session. The service
+ * model runs the machine once for each watch (`watch-lives.ts`), and the checker compares the result with the server's tables
+ * (`watch-tables-machine.ts`). The `tell…` actions stand for notifications.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
- * action that updates the context with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `brief` is the transition's short label. `when` turns a function of (context, event) into a guard,
+ * and `does` turns such a function into an action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -19,7 +19,7 @@ export interface WatchLifeContext {
 }
 
 export type WatchLifeEvent =
-  /** A read with its watch flag set has a result: an {@link ErrorCode}. */
+  /** A read that asked for a watch has completed. Its result `err` is an {@link ErrorCode}. */
   | { readonly type: 'READ'; readonly op: 'exists' | 'getData' | 'getChildren'; readonly err: number }
   | { readonly type: 'ADD_WATCH'; readonly mode: number }
   /** A change, at the watched path or below it. */
@@ -54,7 +54,7 @@ export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> 
 const reaches = ({ kind }: WatchLifeContext, { change, at }: Change): boolean =>
   reaching[kind!].includes(change) && (at === 'here' || kind === 'recursive')
 
-/** Whether an existing znode shows a change that the watch waited for (WATCHER-61 to WATCHER-63). */
+/** Whether the znode exists, and shows that the watch missed its change while disconnected (WATCHER-61 to WATCHER-63). */
 function hasMissed({ kind }: WatchLifeContext, { node, relativeZxid }: ReconnectionEvent): boolean {
   if (node === undefined) return false
   return kind === 'exist' || (kind === 'data' ? node.mzxid : node.pzxid) > relativeZxid
@@ -112,7 +112,7 @@ export const watchLifeMachine = setup({
     tellDataChanged: tell,
     tellChildrenChanged: tell,
     tellDeleted: tell,
-    /** Notifies of the event's own change. */
+    /** Sends the notification that matches the change in the current event. */
     tellChange: tell,
   },
 }).createMachine({

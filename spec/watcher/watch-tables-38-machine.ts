@@ -1,6 +1,6 @@
 /**
- * One connection's watches on one path, in the data and child tables of Apache 3.8 (WATCHER-90). Each table is a parallel
- * state, defined in `watch-transitions.ts`. `watch-tables-machine.ts` describes the four tables of 3.9.
+ * This machine describes one connection's watches on one path, in the data and child tables of Apache 3.8 (WATCHER-90). Each
+ * table is a parallel state, defined in `watch-transitions.ts`. `watch-tables-machine.ts` describes the four tables of 3.9.
  */
 import { setup } from 'xstate'
 import { actions, connectionLost, guards, type WatcherEvents } from './watch-events.js'

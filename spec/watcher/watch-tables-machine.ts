@@ -26,7 +26,7 @@ export type { WatcherEvents } from './watch-events.js'
 
 type NotificationName = keyof typeof notifications
 
-/** WATCHER-36: the change uses the watch up. */
+/** Builds a transition that fires the watch and then removes it (WATCHER-36). */
 const firesOnce = <Action extends NotificationName>(notify: Action, rule: string) =>
   ({
     guard: 'isHere',
@@ -185,7 +185,7 @@ export const watchTables = {
     },
     states: {
       none: {},
-      // Its client is notified of the child itself, not of its parent's changed children.
+      // A recursive watch ignores CHILDREN_CHANGED, because its client is already notified about the child itself.
       persistentRecursive: {
         description: 'fires each time, here and below',
         on: {

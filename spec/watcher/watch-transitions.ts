@@ -1,14 +1,15 @@
 /**
- * The transitions of `watch-tables-38-machine.ts`: one connection's watches on one path in Apache 3.8. That release has a data
- * table and a child table. Each holds one mode for the connection and path, so a new watch replaces the old one (WATCHER-12).
- * `SET_…` events are the entries of `setWatches`, and `tell…` actions are notifications. `watch-tables-machine.ts` describes
- * 3.9.
+ * This file contains the transitions of `watch-tables-38-machine.ts`, which describes one connection's watches on one path in
+ * Apache 3.8. That release has a data table and a child table. Each table stores a single mode for a connection and path, so
+ * a new watch replaces the old one (WATCHER-12). `SET_…` events are the entries of `setWatches`, and `tell…` actions are
+ * notifications. `watch-tables-machine.ts` describes 3.9.
  *
- * The guards are in `watch-events.ts`. `isHere` holds for a change at the watched path itself, and `namesData` and
- * `namesChild` if `removeWatches` asks for that type. A target such as `.standard` is a state of the same table.
+ * The guards are in `watch-events.ts`. `isHere` holds if the change is at the watched path itself. `namesData` and
+ * `namesChild` hold if `removeWatches` asks for that type of watch. When a transition's `target` begins with a dot, as in
+ * `.standard`, xstate looks for that state inside the table that defines the transition.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'
@@ -16,8 +17,8 @@ import { type Changed, effectIn, eventName, type On, type Transition, missedChan
 export { type Effect, type EffectOf, guards, notifications, type WatcherEvents } from './watch-events.js'
 
 /**
- * Builds a table's states, one for each mode. `changes` has the changes that fire its watches, each with its notification and
- * rule.
+ * Builds a table's states, one for each watch mode. `changes` maps each change that fires the table's watches to the
+ * notification that it causes and the rule that requires it.
  */
 function buildModeStates(
   changes: Readonly<
@@ -51,7 +52,7 @@ function buildModeStates(
         meta: { rule },
       })),
     },
-    // Its client is notified of the child itself, not of its parent's changed children.
+    // A recursive watch sends no NodeChildrenChanged, because its client is already notified about the child itself.
     persistentRecursive: {
       description: 'fires each time, here and below',
       on: forEachChange((actions) =>

@@ -29,13 +29,13 @@ import { named } from '../../notation/named.js'
 
 export interface LeaseInput {
   readonly timeout: number
-  /** Any answer renews the lease (CLIENT-22), and not only a quorum's (CLIENT-51). */
+  /** If true, any response renews the lease (CLIENT-22). If false, only a response that needed a quorum does (CLIENT-51). */
   readonly trustsAnyAnswer: boolean
   /** The holder stops when it loses its connection, as Curator's leaders do. */
   readonly stopsOnDisconnect: boolean
 }
 
-/** The type of a member that programs may omit, and may also read without a check. Only `any` allows both. */
+/** The type of a field that programs may omit, but may also read without checking for undefined. Only `any` allows both. */
 // oxlint-disable-next-line typescript/no-explicit-any
 type DefaultArgument = any
 
@@ -43,15 +43,21 @@ export interface LeaseContext extends LeaseInput {
   /** The time until the lease ends. */
   readonly left: number
   /**
-   * The value that `left` gets if the renewal in flight succeeds. It counts down meanwhile, or a late answer would extend the
-   * lease too far.
+   * The value that `left` gets if the renewal in flight succeeds. It counts down while the client waits, because otherwise a
+   * late response would extend the lease too far.
    */
   readonly promised: number
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number
-  /** The time since R was sent: the newest handshake or request whose answer the client has waited for. Default: `quiet`. */
+  /**
+   * The time since the client sent R, the newest handshake or request whose response it has waited for. It defaults to
+   * `quiet`.
+   */
   readonly age?: DefaultArgument
-  /** The time until the leader has certainly asked for a report of R. It starts with R's answer. Default: 0. */
+  /**
+   * The time until the leader has certainly asked the follower for a report that covers the request R (see `age`). The
+   * countdown starts when R's response arrives. It defaults to 0.
+   */
   readonly reportIn?: DefaultArgument
   /** Whether the application holds a lock, or waits for its lease. Default: true. */
   readonly isHeld?: DefaultArgument
@@ -73,7 +79,7 @@ export interface LeaseEvent {
 const nothing = (): void => {}
 const { when, does } = named<LeaseContext, LeaseEvent>()
 
-/** Rounded up, so that pings are never more frequent than real ones, and the lease is never shorter. */
+/** The result is rounded up, so that the model never pings more often than a real client, and never has a shorter lease. */
 const thirds = (count: number, timeout: number): number => Math.ceil((count * timeout) / 3)
 
 /** The client keeps pinging while it waits for an answer. */
@@ -99,12 +105,14 @@ export const leaseMachine = setup({
       age: Math.min(timeout, age + 1),
       reportIn: Math.max(0, reportIn - 1),
     })),
-    // With `trustsAnyAnswer`: two thirds of the timeout from the sending, as in Apache's client. The last third is a
-    // margin, since a ping's answer doesn't show what the leader knows. Otherwise the whole timeout from a handshake.
+    // Sets the lease that a successful renewal will give, counted from now. With `trustsAnyAnswer`, that is two thirds of the
+    // timeout, as in Apache's client. The last third is a safety margin, because the response to a ping doesn't show what the
+    // leader knows. Without that option, only a handshake runs this action, and it gives the entire timeout.
     countFromNow: does(({ timeout, trustsAnyAnswer }) => ({
       promised: trustsAnyAnswer ? thirds(2, timeout) : timeout,
     })),
-    // For a sync and a write: the whole timeout, since they prove that the leader knows of the previous request (R above).
+    // A renewal by a sync and a write gives the entire timeout, counted from the sending of the previous request (R above),
+    // because the two responses show that the leader knows of that request.
     countFromLastRequest: does(({ timeout, quiet, age = quiet }) => ({ promised: timeout - age })),
     startAge: assign({ age: 0, reportIn: 0 }),
     // Rounded down, so that the wait is never longer than the real one.
@@ -114,7 +122,7 @@ export const leaseMachine = setup({
     dropPromise: assign({ promised: 0 }),
     noteRequest: assign({ quiet: 0 }),
     renew: does(({ left, promised }) => ({ left: Math.max(left, promised), promised: 0 })),
-    // `age` gets its maximum, so no request of the lost connection can extend the lease.
+    // Sets `age` to its maximum, so that no request of the lost connection can extend the lease.
     abandonRenewal: does(({ timeout }) => ({ promised: 0, quiet: timeout, age: timeout, reportIn: 0 })),
     endLease: assign({ left: 0 }),
     sendPing: nothing,

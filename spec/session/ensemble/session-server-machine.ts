@@ -1,12 +1,12 @@
 /**
- * How one server of an ensemble handles one session. The leader decides the session's life (`session-machine.ts`). A follower
- * asks it to revalidate a reconnecting client, and reports the client's activity in its answers to PING.
- * The empty actions are effects, which the caller performs by name. `touch` restarts the timeout, `welcome` accepts a
- * handshake, and `orderWrite` proposes a transaction.
+ * This machine describes how one server of an ensemble handles one session. The leader decides whether the session is alive
+ * (see `session-machine.ts`). A follower asks the leader to revalidate a reconnecting client, and reports the client's
+ * activity in its responses to PING. The empty actions are effects, which the caller recognizes by name and performs. `touch`
+ * restarts the timeout, `welcome` accepts a handshake, and `orderWrite` proposes a transaction.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path. `when` makes a guard of a function of (context, event), and `does` an action that updates the context
- * with its result.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path. `when` turns a function of (context, event) into a guard, and `does` turns such a function into an
+ * action that updates the context with its result.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../../notation/named.js'
@@ -14,18 +14,21 @@ import type { Sid } from '../../quorum/quorum.js'
 
 export interface SessionServerInput {
   readonly sid: Sid
-  /** In half ticks, which is the time between two PINGs. */
+  /** The longest tolerated silence, in half ticks. A half tick is the time between two PINGs. */
   readonly maxSilence: number
 }
 
 export interface SessionServerContext extends SessionServerInput {
-  /** Half ticks since a follower heard from its leader, or a leader from a quorum. */
+  /** The number of half ticks since this server last heard from its leader or, if it leads, from a quorum. */
   readonly silence: number
-  /** At the leader: the only server whose writes count, if there is one (SESSION-50). */
+  /**
+   * On the leader, this is the only server from which the session's writes are accepted, or null if any may send them
+   * (SESSION-50).
+   */
   readonly owner: Sid | null
 }
 
-/** `isAlive`: the leader has the session, and has not decided its end. */
+/** In these events, `isAlive` means that the leader knows the session and has not decided to end it. */
 export type SessionServerEvent =
   | { readonly type: 'LEAD' | 'FOLLOW' | 'LEAVE' | 'PING' | 'REPORT' }
   | { readonly type: 'HALF_TICK'; readonly hearsQuorum: boolean }
@@ -165,16 +168,17 @@ export const sessionServerMachine = setup({
       on: {
         REQUEST: [
           { guard: 'isRead', actions: ['touch', 'answer'], meta: { rule: 'SESSION-25' } },
-          // The leader forwards its own client's write to itself, so it passes the checks of WRITE below.
+          // The leader forwards a write of its own client to itself, so that the write goes through the checks of WRITE
+          // below.
           { actions: ['touch', 'forward'], meta: { rule: 'SESSION-25' } },
         ],
         // A follower's answer to PING lists the session as active.
         REPORT: { actions: 'touch', meta: { rule: 'SESSION-31' } },
         CREATE: { actions: 'setOwner', meta: { rule: 'SESSION-50' } },
         WRITE: [
-          // An ephemeral znode that is created after closeSession would never be deleted.
+          // The write is refused, because an ephemeral znode that was created after closeSession would never be deleted.
           { guard: 'hasExpired', actions: 'failExpired', meta: { rule: 'SESSION-51' } },
-          // A late write through the former server could take effect after the client's newer writes.
+          // A late write from the client's previous server is refused, because it could take effect after newer writes.
           { guard: 'hasMoved', actions: 'failMoved', meta: { rule: 'SESSION-51' } },
           { actions: 'orderWrite', meta: { rule: 'SESSION-51' } },
         ],
