@@ -30,12 +30,12 @@ export class Access {
   }
 
   /**
-   * Whether a client with these identities may make a request. One step takes {@link permissionMachine} to a final state.
-   * `PermissionCheck` implements the machine's guards and actions.
+   * Whether a client with these identities may make a request. A single event takes {@link permissionMachine} to a final
+   * state, which is the decision. `PermissionCheck` implements the machine's guards and actions.
    */
   permits(request: AccessRequest, identities: readonly Id[]): boolean {
-    // A shortcut for the open ACL (`world:anyone` with all permissions), which most znodes share as one object. A request
-    // has the ACL of the znode, of its parent, or both. The defaults fill in the missing one with the other.
+    // This is a shortcut for the open ACL (`world:anyone` with all permissions), which most znodes share as one object. A
+    // request may carry only the znode's ACL or only the parent's, so each of the two defaults to the other.
     const { znode = request.parent, parent = znode } = request
     if (znode === openAcl && parent === openAcl) return true
     const check = new PermissionCheck(request, identities, this.options, this.grants)
@@ -46,9 +46,9 @@ export class Access {
   }
 
   /**
-   * The ACL that a znode gets for a requested one: without duplicates, with `auth` replaced by the identities that the
-   * client has proved. An error's code when it is invalid: empty, an unknown scheme, a malformed id, or `auth` without
-   * an identity.
+   * Converts the ACL that a client requests into the ACL that the znode stores. Duplicates are removed, and `auth` is
+   * replaced by the client's authenticated identities. Returns an error code if the ACL is empty, contains an unknown scheme
+   * or a malformed id, or uses `auth` although the client hasn't authenticated.
    */
   fixup(acl: readonly AskedAcl[] | null, identities: readonly Id[]): readonly Acl[] | ErrorCode {
     if (acl === openAcl) return openAcl
@@ -86,7 +86,10 @@ export class Access {
   }
 }
 
-/** ACL-40: keeps the first of equal entries. The key has the id's length, so that id and scheme can't run into each other. */
+/**
+ * Removes duplicate entries, keeping the first of each (ACL-40). The key includes the id's length, so that two different
+ * pairs of id and scheme can't produce the same key.
+ */
 function dropDuplicates(acl: readonly AskedAcl[]): readonly AskedAcl[] {
   if (acl.length === 1) return acl
   const seen = new TextSet()

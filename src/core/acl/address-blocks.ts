@@ -32,7 +32,10 @@ export function listAddressKeys(text: string): string[] {
   )
 }
 
-/** A compact key, not for display: one character for the prefix length, and one for each group's bits within the prefix. */
+/**
+ * Returns a compact key for a block, which isn't meant for display. Its first character encodes the prefix length, and each
+ * further character encodes those bits of one group that lie within the prefix.
+ */
 function formatBlock(address: Address, bits: number): string {
   return String.fromCharCode(bits, ...address.map((group, at) => group >> countIgnored(address, at, bits)))
 }
@@ -52,7 +55,10 @@ function parseBlock(text: string): { address: Address; bits: number } | undefine
   return bits === undefined ? undefined : { address, bits }
 }
 
-/** Here and for IPv6, `split` stops at one part more than is valid. That detects a surplus without splitting a huge text. */
+/**
+ * Here and in `parseIpv6`, `split` returns at most one part more than a valid address has. That is enough to detect extra
+ * parts, and avoids splitting all of a huge string.
+ */
 function parseAddress(text: string): Address | undefined {
   if (text.includes(':')) return parseIpv6(text)
   const numbers = text.split('.', 5).map((part) => parseNumber(part, 255))
@@ -69,7 +75,7 @@ function parseIpv6(text: string): Address | undefined {
     : undefined
 }
 
-/** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
+/** Parses a number as Java does, which allows a sign and any number of leading zeros (ACL-43). */
 function parseNumber(text: string, max: number): number | undefined {
   const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
   return value >= 0 && value <= max ? value : undefined

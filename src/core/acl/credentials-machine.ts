@@ -1,13 +1,13 @@
 /**
- * The authentication state of a connection. Each event is the result of an `auth` request, a SASL exchange or a certificate: it
- * proves ordinary identities, the super user, or nothing. Identities are never revoked (ACL-12). `credentials.ts` runs the
- * machine.
+ * This machine tracks the authentication state of a connection. Each event reports the result of an `auth` request, a SASL
+ * exchange or a certificate: the client has authenticated as an ordinary user or as the super user, or has failed. Identities
+ * are never revoked (ACL-12). `credentials.ts` runs the machine.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
 
 export interface CredentialsContext {
-  /** Adds the identities that are new to those that the connection has. */
+  /** Adds the newly authenticated identities to the connection, unless it already has them. */
   add(): void
 }
 

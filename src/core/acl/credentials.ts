@@ -1,9 +1,9 @@
 /**
- * AUTHENTICATION-10: a connection's identities: its address (ACL-12), and those that its certificate and its `auth`
- * requests prove.
+ * This class stores a connection's identities (AUTHENTICATION-10). They are its address (ACL-12), and the identities that it
+ * has authenticated with a certificate or with `auth` requests.
  *
- * `take` steps `credentials-machine.ts`, which calls back `add`. Its states are `addressOnly`, `proved`, `superUser` and
- * `refused`.
+ * `take` sends an event to the machine in `credentials-machine.ts`, which in turn calls `add`. The machine's states are
+ * `addressOnly`, `proved`, `superUser` and `refused`.
  */
 import type { Id } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
@@ -20,9 +20,15 @@ export class Credentials implements CredentialsContext {
   /** The encoded size of the identities. */
   bytes: number
   private state = machine.initial
-  /** The argument of the running `take`. The machine's events carry no data, so `add` reads it here. */
+  /**
+   * The identities that were passed to the current call of `take`. The machine's events carry no data, so `add` reads them
+   * here.
+   */
   private toAdd: readonly Id[] = nothing
-  /** The value of `identities`. A change clears it, and by then `add` has created `list`, from which it is rebuilt. */
+  /**
+   * Caches the value of `identities`. It is cleared when the identities change, and is then rebuilt from `list`, which `add`
+   * has created by that time.
+   */
   private cachedIdentities: readonly Id[] | undefined
   /** All identities, and their keys to find duplicates. Both are created on demand: most connections have only their address. */
   private list: Id[] | undefined
@@ -57,8 +63,8 @@ export class Credentials implements CredentialsContext {
     const type =
       proved === undefined ? 'PROVED_NOTHING' : this.toAdd.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
     const next = machine.step(this.state, this, { type })
-    // A new state invalidates the cache. A refusal fills it instead, so that the connection keeps its rights until it is
-    // closed.
+    // A change of state clears the cache. If the authentication was refused, the cache is filled instead, so that the
+    // connection keeps its previous rights until it is closed.
     if (next !== this.state) this.cachedIdentities = next === refused ? this.identities : undefined
     this.state = next
     return next !== refused
@@ -78,8 +84,8 @@ export class Credentials implements CredentialsContext {
   }
 
   /**
-   * Copies `list`, without the identities that the machine's state doesn't grant: the machine decides, not the list. The leader
-   * sees only this copy, which is forwarded with each write.
+   * Copies `list`, leaving out any identity that the machine's current state doesn't allow, so that the machine has the last
+   * word. This copy is forwarded with each write, and is all that the leader learns about the client's identities.
    */
   private listGranted(): readonly Id[] {
     const list = this.list!

@@ -15,7 +15,7 @@ const escapable = ' ,=+<>#;"\\'
 export function isDistinguishedName(text: string): boolean {
   if (text === '') return true
   let at = 0
-  // Each iteration reads one `type=value`. After a separator at the very end it finds no `=`, so that name is invalid.
+  // Each iteration reads one `type=value`. If the name ends with a separator, the next iteration finds no `=` and rejects it.
   for (;;) {
     const equals = text.indexOf('=', at)
     const type = text.slice(at, equals).trim().toUpperCase()
@@ -28,8 +28,8 @@ export function isDistinguishedName(text: string): boolean {
 }
 
 /**
- * Where the separator after a value is, or the text ends; undefined for an invalid value. A value is `#` with hexadecimal
- * bytes, quoted text, or plain text.
+ * Returns the index at which a value ends, which is the next separator or the end of the text, or undefined if the value is
+ * invalid. A value is `#` followed by hexadecimal bytes, quoted text, or plain text.
  */
 function endOfValue(text: string, from: number): number | undefined {
   let at = from

@@ -9,24 +9,36 @@ import type { Acl, Id } from '../../../spec/vocabulary/index.js'
 import { TextMap } from '../../base/collections/text-map.js'
 import type { Scheme } from './schemes.js'
 
-/** Bit masks of `Perms`. The keys of identities have all bits set, so that `intersect` is symmetric. */
+/**
+ * Maps each key to a bit mask of `Perms`. In the index of a client's identities every bit is set, so that `intersect` can
+ * take its two maps in either order.
+ */
 type PermsByKey = TextMap<number>
 
 interface IdentityIndex {
   readonly keys: PermsByKey
   readonly hasSuper: boolean
-  /** Identifies this index in an ACL's cache. A reference would keep the index in memory after its connection has closed. */
+  /**
+   * A number that identifies this index in an ACL's cache. If the cache held a reference instead, the index would stay in
+   * memory after its connection has closed.
+   */
   readonly serial: number
 }
 
 interface AclIndex {
   readonly keys: PermsByKey
-  /** Caches the last client and its permissions, for the other parts of a multi and for pipelined requests. */
+  /**
+   * These fields remember the last client that was checked, and its permissions. That speeds up the remaining parts of a
+   * multi, and pipelined requests.
+   */
   lastClientSerial: number
   granted: number
 }
 
-/** Within both limits, comparing all pairs is cheaper than an index. The first applies to ACL entries and to identities. */
+/**
+ * Up to these two limits, comparing all pairs is cheaper than building an index. The first limit applies both to the number
+ * of ACL entries and to the number of identities.
+ */
 const maxUnindexedEntries = 16
 const maxUnindexedIdLength = 1024
 

@@ -1,8 +1,8 @@
 /**
- * The guards and actions of `permission-machine.ts`, for one decision.
+ * This class implements the guards and actions of `permission-machine.ts`. Each instance serves one decision.
  *
- * The machine tries the `is…` guards, sets the required permission with `need…`, and selects the ACL with `use…`. The last
- * four guards then decide: any of them permits the request.
+ * The machine tries the `is…` guards, sets the required permission with `need…`, and selects the ACL with `use…`. The request
+ * is then permitted if any of the last four guards holds.
  */
 import { type Acl, type Id, Perms, unknownAcl } from '../../../spec/vocabulary/index.js'
 import type { Grants } from './grants.js'
@@ -29,7 +29,7 @@ export interface PermissionOptions {
 }
 
 export class PermissionCheck {
-  /** The ACL that decides, and the bits of `Perms` of which the client needs one. The unknown ACL grants nothing. */
+  /** The ACL to check, and the `Perms` bits of which it must grant at least one. The initial `unknownAcl` grants nothing. */
   private acl = unknownAcl
   private perms = 0
 

@@ -1,8 +1,9 @@
 /**
- * Decides whether a client may access a znode. It has the states and transitions of the spec's permission machine, in their order.
+ * Decides whether a client may access a znode. This machine has the same states and transitions as the spec's permission
+ * machine, in the same order.
  *
- * REQUEST selects the required permission, and eventless (`always`) transitions lead to a final state within the same step.
- * The first transition whose guard holds is taken.
+ * REQUEST selects the required permission. Eventless (`always`) transitions then lead to a final state, without a further
+ * event. The first transition whose guard holds is taken.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
@@ -26,7 +27,8 @@ export const permissionMachine = setup(methodsOf<PermissionCheck, PermissionEven
           { guard: 'isExists', target: 'onTheZnode', actions: 'needRead', meta: { rule: [rule, 'TREE-72'] } },
           { guard: 'isGetAcl', target: 'onTheZnode', actions: 'needReadOrAdmin', meta: { rule } },
           { guard: 'isSetAcl', target: 'onTheZnode', actions: 'needAdmin', meta: { rule } },
-          // An `exists` gets here if the server follows 3.8, where it needs no permission. For 3.9, `isExists` has matched it earlier.
+          // An `exists` gets here if the server imitates 3.8, where it needs no permission. In 3.9, `isExists` matches it
+          // first.
           { guard: 'needsNone', target: 'permitted', meta: { rule } },
         ],
       },

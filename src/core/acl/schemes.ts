@@ -3,13 +3,16 @@ import type { Id } from '../../../spec/vocabulary/index.js'
 import { isBlock, isInBlock, listAddressKeys, listBlockKeys } from './address-blocks.js'
 import { isDistinguishedName } from './distinguished-name.js'
 
-/** A scheme that ACLs may name. `world` and `auth` are not among them, because no client has such an id. */
+/** A scheme that an ACL entry may use. `world` and `auth` don't implement this interface, because no client has such an id. */
 export interface Scheme {
   /** Whether an id is valid in an ACL. */
   isValid(id: string): boolean
   /** Whether a client's id matches the id of an ACL entry. */
   matches(clientId: string, aclId: string): boolean
-  /** The keys for the index of `grants.ts`. Two ids must share a key exactly if they match. */
+  /**
+   * These return the keys for the index in `grants.ts`. A client's id and an entry's id must share a key if and only if they
+   * match.
+   */
   clientKeys(clientId: string): readonly string[]
   entryKeys(aclId: string): readonly string[]
   /** Whether such an id authenticates a client, so that `auth` includes it. */
@@ -44,9 +47,9 @@ const ip: Scheme = {
 }
 
 /**
- * A SASL user name or Kerberos principal. An ACL entry whose id is `anyUser` matches every such user. The user `super`
- * matches every entry. In the index, `=name` is the key of an exact match, all clients have the key `any`, and all entries
- * the key `super`.
+ * The id is a SASL user name or a Kerberos principal. An ACL entry whose id is `anyUser` matches every SASL user, and the
+ * user `super` matches every SASL entry. The index expresses this with three kinds of key: `=name` for an exact match, `any`,
+ * which every client has, and `super`, which every entry has.
  */
 const sasl = (anyUser: string | null): Scheme => ({
   isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id), // ACL-46

@@ -1,6 +1,6 @@
 /**
- * A leader's checks of its learners, with the reasons for its log: which learners it refuses (BROADCAST-27, BROADCAST-68), and
- * which it drops (BROADCAST-62, BROADCAST-67).
+ * These functions decide which learners a leader refuses (BROADCAST-27, BROADCAST-68) and which it drops (BROADCAST-62,
+ * BROADCAST-67). They return the reason as text for the leader's log.
  */
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
 import { type LearnerHandler, protocolVersion, stages } from './learner-handler.js'
@@ -53,8 +53,9 @@ export function unexpectedText({ sid, stageName }: LearnerHandler, message: Lear
 }
 
 /**
- * The reason for dropping a learner that has timed out (BROADCAST-62); undefined if it hasn't.
- * A learner can time out only if it `owesAnswer`, and not while it waits for the leader's quorum.
+ * Returns the reason for dropping a learner that has timed out (BROADCAST-62), or undefined if it hasn't. A learner can time
+ * out only while the leader expects a message from it (`owesAnswer`), so not while it waits for the leader to gather a
+ * quorum.
  * @param now in half ticks, as is `heardAt`
  */
 export function silenceText(
@@ -68,9 +69,9 @@ export function silenceText(
 }
 
 /**
- * The sid that an ACKEPOCH adds to the epoch's quorum, if any (BROADCAST-25). The epoch -1 means that the voter had accepted
- * this epoch before, and the zxid -1 that it may have lost its disk. Either voter may have been counted by another leader, so
- * counting it here could give two leaders the same epoch.
+ * Returns the server id that an ACKEPOCH adds to the epoch's quorum, if any (BROADCAST-25). A voter reports the epoch -1 if
+ * it had already accepted this epoch, and the zxid -1 if it may have lost its disk. In both cases another leader may have
+ * counted the voter, so counting it here could give two leaders the same epoch.
  */
 export function acceptedBy({ learner, message }: On<'ACKEPOCH'>): bigint | undefined {
   return message.currentEpoch === -1 || message.lastZxid === -1n ? undefined : learner.voter

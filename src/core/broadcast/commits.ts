@@ -25,7 +25,10 @@ export class Commits {
   lastProcessed: Zxid
   /** The zxid of the pending reconfiguration: there is one at most. */
   pendingReconfiguration: Zxid | undefined
-  /** RECONFIGURATION-31: the successor, once a new configuration ends this leadership. Nothing is committed after that. */
+  /**
+   * The next leader, which is set once a new configuration ends this server's leadership. This server commits nothing after
+   * that (RECONFIGURATION-31).
+   */
   nextLeader: bigint | undefined
 
   /**
@@ -65,8 +68,8 @@ export class Commits {
   }
 
   /**
-   * BROADCAST-54: commits from the oldest proposal on, and stops at the first without a quorum. Later transactions build on
-   * that one.
+   * Commits proposals in order, oldest first (BROADCAST-54). It stops at the first proposal that lacks a quorum, because
+   * later transactions build on that proposal.
    */
   commitAcked(): void {
     const next = () =>
@@ -138,8 +141,9 @@ export class Commits {
   }
 
   /**
-   * RECONFIGURATION-30: the new voter that has acknowledged the most proposals. Without a candidate this server leads
-   * again, as when the only voter changes its address.
+   * Chooses the next leader, which is the voter of the new configuration that has acknowledged the most proposals
+   * (RECONFIGURATION-30). If there is no candidate, this server leads again. That happens when the only voter changes its
+   * address.
    */
   private bestSuccessor(zxid: Zxid, config: string): bigint {
     const candidates = this.learners.followers.filter(

@@ -44,7 +44,8 @@ export class CommittedLog {
     const { zxid } = transaction.header
     if (last !== undefined && zxid <= last)
       throw new RangeError(`${formatHex(zxid)} after ${formatHex(last)} in the committed log: must be later`)
-    // Without a limit nothing is measured: a program that embeds the broadcast may have transactions that `weigh` can't read.
+    // Sizes are only measured if there is a byte limit, because a program that embeds the broadcast may use transactions that
+    // `weigh` can't read.
     const size = this.limitBytes === Infinity ? 0 : weigh(transaction)
     this.transactions.push(transaction)
     this.sizes.push(size)

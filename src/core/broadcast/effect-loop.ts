@@ -1,9 +1,10 @@
 /**
- * Runs the steps of a leader or learner. A step handles one event, and returns effects: what to write, send, apply and close.
+ * Runs the steps of a leader or learner. A step handles one event, and returns effects, which say what to write, send, apply
+ * and close.
  *
- * All effects of a step are executed in order before the next step, even if an effect causes that step. Otherwise a later
- * step's messages could overtake them. An effect only starts a disk write. Its completion is a new step, which sends the
- * acknowledgement.
+ * All effects of a step are executed in order before the next step begins, even if one of those effects triggers the next
+ * step. Otherwise a later step's messages could overtake an earlier step's. An effect only starts a disk write. The
+ * completion of that write is a new step, which sends the acknowledgement.
  */
 export class EffectLoop<Effect> {
   private readonly steps: (() => readonly Effect[] | void)[] = []

@@ -1,8 +1,8 @@
 /**
- * The clock of leaders and learners. It counts halves of `tickTime`, the interval of a leader's pings.
+ * This is the clock of leaders and learners. It counts halves of `tickTime`, because a leader pings every half tick.
  *
- * It advances by one at most for each call. So a process that was paused reads its waiting messages before it times out its
- * peers.
+ * Each call advances the clock by at most one, however much time has passed. A process that was paused therefore reads its
+ * waiting messages before it concludes that its peers have timed out.
  */
 export class HalfTicks {
   /** The number of half ticks that have passed. */

@@ -1,6 +1,6 @@
 /**
- * The proposals that a learner has received and not applied, in order (BROADCAST-43, 44). During synchronization a COMMIT may
- * only mark its proposal, which is logged and applied later.
+ * Stores the proposals that a learner has received but not yet applied, in order (BROADCAST-43, 44). During synchronization,
+ * a COMMIT sometimes only marks its proposal as committed, and the proposal is logged and applied later.
  */
 import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -44,7 +44,7 @@ export class KeptProposals {
     this.last = transaction.header.zxid
   }
 
-  /** The zxid that a COMMIT has to name: that of the oldest which is not committed. */
+  /** The zxid that the next COMMIT must carry, which is the zxid of the oldest uncommitted proposal. */
   get nextCommit(): Zxid | undefined {
     return this.kept.at(this.committedCount)?.header.zxid
   }

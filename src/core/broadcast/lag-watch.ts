@@ -1,4 +1,7 @@
-/** Reports learners that lag, for the log: those that are silent, or have not logged a proposal, for more than a tick. */
+/**
+ * Reports lagging learners for the log. A learner lags if it has been silent for more than a tick, or has taken more than a
+ * tick to log a proposal.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
 /** The fields of a learner that show its lag. */
@@ -11,7 +14,7 @@ interface LearnerProgress {
   readonly logged: Zxid
 }
 
-/** Half ticks until a learner counts as lagging, and in which it must keep up to count as caught up. */
+/** A learner counts as lagging after `lagHalfTicks`, and as caught up once it has kept up for `recoveryHalfTicks`. */
 const lagHalfTicks = 2
 const recoveryHalfTicks = 10
 
@@ -23,7 +26,7 @@ interface LagState {
 }
 
 export class LagWatch<Learner extends LearnerProgress> {
-  /** The last zxid that was proposed, at the last half ticks, oldest first. */
+  /** The value that the last proposed zxid had at each of the most recent half ticks, oldest first. */
   private readonly proposed: Zxid[] = []
   private states = new Map<number, LagState>()
 

@@ -1,21 +1,24 @@
 /**
- * The state machine of a leader, from its election to the loss of its quorum. `learner-handler-machine.ts` is the one of each
- * learner's connection.
+ * This machine describes a leader, from its election to the loss of its quorum. Each learner's connection has a machine of
+ * its own, in `learner-handler-machine.ts`.
  *
  * Guards and actions are methods of `LeaderRole`. Of several transitions for an event, the first whose guard holds is taken.
  *
- * The leader needs three quorums in turn, and counts itself in each. A guard `makesQuorum…` holds if the event completes
- * one:
+ * The leader needs three quorums in turn, and counts itself in each. A `makesQuorum…` guard holds if the event completes a
+ * quorum:
  * 1. "Connected" voters have sent FOLLOWERINFO. Their accepted epochs determine the new epoch, which LEADERINFO "offers".
  * 2. "Accepted" voters have answered with ACKEPOCH. The leader then sends DIFF, TRUNC or SNAP, and NEWLEADER.
- * 3. "Synced" voters have acknowledged NEWLEADER. The leader then sends UPTODATE, and takes writes.
+ * 3. "Synced" voters have acknowledged NEWLEADER. The leader then sends UPTODATE, and accepts writes.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
 import type { LeaderEvent } from './leader-event.js'
 import type { LeaderRole } from './leader-role.js'
 
-/** After discovery, a new learner waits for no other: it is offered the epoch at once, and synchronized on its ACKEPOCH. */
+/**
+ * A learner that connects after discovery doesn't wait for other learners. It is offered the epoch at once, and is
+ * synchronized as soon as its ACKEPOCH arrives.
+ */
 const lateLearners = {
   FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
@@ -29,7 +32,7 @@ const lateLearners = {
 
 /** Passes a message of an up-to-date learner to the surrounding server, which handles requests and sessions. */
 const passedToHost = { guard: 'serves', actions: 'passToHost' } as const
-/** Drops a learner whose message no transition of the current state takes. */
+/** Disconnects a learner that sends a message which no transition of the current state accepts. */
 const unexpected = { actions: 'refuseMessage', meta: { rule: 'BROADCAST-67' } } as const
 /** Ignores a redundant ACK, such as one for a committed proposal. */
 const knownAck = { guard: 'isKnownAck', meta: { rule: 'BROADCAST-57' } } as const
@@ -87,11 +90,13 @@ export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createM
             ],
           },
         },
-        // The epoch is on disk before any learner hears of it. Otherwise this server could crash, and count for the same epoch again.
+        // The leader writes the epoch to disk before it tells any learner. Otherwise this server could crash, forget the
+        // epoch, and be counted toward a second quorum for the same epoch.
         acceptingEpoch: {
           entry: 'writeAcceptedEpoch',
           on: {
-            // The epoch is fixed, so `keepLearner` only registers the learner. It gets the offer when the write ends.
+            // The epoch is already chosen, so `keepLearner` only registers the learner. The learner is offered the epoch when
+            // the disk write has finished.
             FOLLOWERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             OBSERVERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             ACCEPTED_EPOCH_WRITTEN: [
@@ -114,7 +119,7 @@ export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createM
             FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             ACKEPOCH: [
-              // A learner with a later history may have committed writes, which synchronization would delete.
+              // A learner that is ahead of the leader is refused, because synchronizing it could delete committed writes.
               { guard: 'isAhead', actions: 'refuseAhead', meta: { rule: 'BROADCAST-27' } },
               {
                 guard: 'makesQuorumAccepted',
@@ -176,7 +181,7 @@ export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createM
     broadcast: {
       on: {
         PROPOSE: [
-          // A write gets the next zxid of the epoch. When they are used up, a new election starts a new epoch.
+          // A write gets the next zxid of the epoch. If no zxid is left, the leader steps down to force a new epoch.
           {
             guard: 'isCounterUsedUp',
             target: 'left',

@@ -1,6 +1,6 @@
 /**
- * The leader's view of one learner, from its connection through discovery and synchronization to broadcast. The events come
- * from the leader's own machine. `learner-handler.ts` has the actions.
+ * This machine describes the leader's view of one learner, from the moment it connects, through discovery and
+ * synchronization, to broadcast. The events come from the leader's own machine, and the actions are in `learner-handler.ts`.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
@@ -66,7 +66,7 @@ export const learnerHandlerMachine = setup(
         },
       },
     },
-    // From here on it gets proposals and commits (BROADCAST-36).
+    // From this stage on, the learner also gets new proposals and commits (BROADCAST-36).
     synchronizing: {
       on: {
         SENT: {

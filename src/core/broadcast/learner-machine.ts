@@ -1,12 +1,12 @@
 /**
- * The state machine of a follower or observer, from the election to the loss of its leader. Each disk write of discovery and
- * synchronization has a state that waits for it.
+ * This machine describes a follower or observer, from the election to the loss of its leader. For each disk write during
+ * discovery and synchronization, there is a state that waits for that write.
  *
  * Guards and actions are methods of `LearnerRole`. To "keep" a proposal is to queue it in memory. A reconfiguration "moves" a
- * learner if it changes its role or its leader.
+ * learner if it changes the learner's role or leader.
  *
- * A learner "starts over" if it can't execute a TRUNC: it reconnects as an empty server. When the role ends, `leaveKept`
- * leaves the tree as it is, `leaveFromDisk` reloads it, and `leaveWithLog` applies the rest of the log.
+ * A learner "starts over", which means that it reconnects as an empty server, if it can't execute a TRUNC. When the role
+ * ends, `leaveKept` leaves the tree as it is, `leaveFromDisk` reloads it, and `leaveWithLog` applies the rest of the log.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
@@ -14,8 +14,8 @@ import type { LearnerEvent } from './learner-event.js'
 import type { LearnerRole } from './learner-role.js'
 
 /**
- * The transitions that end the role: a closed connection, an unexpected message, a failed disk or a silent leader. Each phase
- * has its own `leave` action, which brings the tree in line with the disk.
+ * Builds the transitions that end the role after a closed connection, an unexpected message, a disk failure or a silent
+ * leader. Each phase passes its own `leave` action, which makes the tree in memory match the disk.
  */
 const leaving = <const Action extends string, const Rule extends string, const Guard extends string>(
   leave: Action,
@@ -48,9 +48,10 @@ const leaving = <const Action extends string, const Rule extends string, const G
 /** Ignores a transaction that the leader's snapshot already contains. */
 const inSnapshot = { guard: 'isInSnapshot', meta: { rule: 'BROADCAST-42' } } as const
 /**
- * Commits before NEWLEADER. After DIFF they are only queued, because they must be logged before they are applied. After
- * SNAP or TRUNC they are applied at once, and a snapshot saves them. A reconfiguration is committed like any write here:
- * NEWLEADER carries the configuration, and UPTODATE activates it (BROADCAST-103).
+ * These transitions handle commits that arrive before NEWLEADER. After DIFF, commits are only queued, because they must be
+ * logged before they are applied. After SNAP or TRUNC, they are applied at once, and a snapshot saves them later. A
+ * reconfiguration needs no special handling here, because NEWLEADER carries the configuration and UPTODATE activates it
+ * (BROADCAST-103).
  */
 const received = {
   COMMIT: [
@@ -76,7 +77,8 @@ const keptInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-// LEADERINFO is split off, because discovery has its own transitions for it. Only `elected` needs the one that leaves.
+// The transition that treats LEADERINFO as unexpected is separated from the rest, because discovery expects that packet and
+// has its own transitions for it. Only the state `elected` uses the separated transition.
 const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
   'leaveKept',
   'BROADCAST-60',
@@ -115,7 +117,8 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
                 meta: { rule: 'BROADCAST-24' },
               },
               {
-                // It has accepted this epoch before, perhaps from another leader. It follows, but asks not to be counted.
+                // The learner has accepted this epoch before, perhaps from another leader. It follows this leader, but asks
+                // not to be counted toward the epoch's quorum.
                 guard: 'isAcceptedEpoch',
                 target: '#learner.synchronization',
                 actions: ['setEpoch', 'ackEpochAgain'],
@@ -129,7 +132,8 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
             ],
           },
         },
-        // ACKEPOCH waits for the disk. Otherwise this server could crash, forget its promise, and follow an earlier leader.
+        // The learner sends ACKEPOCH only once the epoch is on disk. Otherwise it could crash, forget its promise to reject
+        // older epochs, and follow an earlier leader.
         acceptingEpoch: {
           entry: 'writeAcceptedEpoch',
           on: {
@@ -246,8 +250,8 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
             },
           },
         },
-        // `currentEpoch` is written after the history, and before the ACK. With the epoch but without its history, this server
-        // could win an election after a crash, and committed writes would be lost.
+        // `currentEpoch` is written after the history, and before the ACK. If a crash left this server with the new epoch but
+        // without that epoch's history, it could win an election, and committed writes would be lost.
         writingEpoch: {
           entry: 'writeCurrentEpoch',
           on: {
@@ -267,7 +271,7 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
             INFORMANDACTIVATE: keptInform,
             UPTODATE: [
               {
-                // The configuration that UPTODATE activates moves this learner.
+                // The configuration that UPTODATE activates gives this learner another role or leader.
                 guard: 'isMisplaced',
                 target: '#learner.left',
                 actions: ['takeKept', 'moveOn'],

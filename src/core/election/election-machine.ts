@@ -1,8 +1,9 @@
 /**
- * One server's states in fast leader election. Guards and actions are methods of `VoterState`. Of several transitions for an event,
- * the first whose guard holds is taken.
+ * This machine describes one server in fast leader election. Guards and actions are methods of `VoterState`. Of several
+ * transitions for an event, the first whose guard holds is taken.
  *
- * `counting` and `decided` are transient: their `always` transitions follow in the same step. A round is Apache's `logicalclock`.
+ * The machine never rests in `counting` or `decided`, because their `always` transitions leave them at once. A "round" is
+ * Apache's `logicalclock`.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
@@ -41,7 +42,8 @@ export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).cre
           { guard: 'isFromNonVoter', actions: 'answerNonVoter', meta: { rule: 'ELECTION-62' } },
           // The sender is in an earlier round. The answer lets it catch up.
           { guard: 'isLagging', actions: 'answerLagging', meta: { rule: 'ELECTION-33' } },
-          // The sender observes, its candidate is no voter, or one of the two servers may have lost its data.
+          // A vote is ignored if its sender is observing, its candidate isn't a voter, or either server may have lost its
+          // data.
           { guard: 'isIgnored', meta: { rule: 'ELECTION-32' } },
           {
             guard: 'isOfLaterRound',
@@ -52,14 +54,15 @@ export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).cre
           { guard: 'isBetterProposal', target: '.counting', actions: 'adopt', meta: { rule: 'ELECTION-40' } },
           { guard: 'isFromLooking', target: '.counting', actions: 'record', meta: { rule: 'ELECTION-41' } },
           {
-            // From here on, the sender follows or leads already. A quorum has chosen its leader in this server's round.
+            // The remaining transitions handle a sender that already follows or leads. In this one, a quorum has chosen the
+            // sender's leader in this server's round.
             guard: 'isDecidedInRound',
             target: '.decided',
             actions: 'followRound',
             meta: { rule: 'ELECTION-52' },
           },
           {
-            // A quorum follows that leader in whatever round, as when this server joins a running ensemble.
+            // A quorum follows the sender's leader, regardless of the round. This is how a server joins a running ensemble.
             guard: 'isDecidedOutside',
             target: '.decided',
             actions: 'followEstablished',
@@ -95,8 +98,8 @@ export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).cre
             },
           },
         },
-        // A quorum agrees, and the server waits for a better vote (Apache's `finalizeWait`). Such a vote restarts the count
-        // (ELECTION-45).
+        // A quorum agrees, but the server waits briefly in case a better vote arrives (Apache's `finalizeWait`). If one does,
+        // the votes are counted again (ELECTION-45).
         settling: {
           on: {
             NOTIFICATION: [

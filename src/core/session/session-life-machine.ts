@@ -1,9 +1,11 @@
 /**
- * The states of a session in `SessionTracker` (SESSION-10, SESSION-31 to SESSION-33).
+ * This machine describes the states of a session in `SessionTracker` (SESSION-10, SESSION-31 to SESSION-33).
  *
- * They have the names of the states in `spec/session`. A name with "Or" merges two that the tracker needn't tell apart.
+ * The states are named after those in `spec/session`. A name that contains "Or" stands for two of the spec's states, which
+ * the tracker needn't tell apart.
  *
- * OVERDUE means that the timeout has passed. Before the creation is committed, it only postpones the expiry.
+ * OVERDUE means that the timeout has passed. If the session's creation isn't committed yet, that event only postpones the
+ * expiry.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
@@ -19,7 +21,7 @@ export interface LifeContext {
 }
 
 export type LifeEvent =
-  /** The id was issued earlier: by a learner, or for a local session that becomes global. */
+  /** The session's id is not new, because a learner issued it, or because a local session is becoming global. */
   | { type: 'ADMIT' }
   | { type: 'TOUCH' }
   /** The `createSession` is committed. */
@@ -62,7 +64,8 @@ export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).cre
         ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: 'SESSION-33' } },
       },
     },
-    // Its `closeSession` is on its way. The session must not revive, or it could create an ephemeral znode that nothing deletes.
+    // The session's `closeSession` is waiting to be committed. The session must not become usable again, or it could create
+    // an ephemeral znode that nothing deletes.
     closing: {
       on: {
         ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: ['SESSION-33', 'SESSION-61'] } },

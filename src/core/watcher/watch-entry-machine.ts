@@ -1,9 +1,9 @@
 /**
- * The state machine of one entry of a watch table: one connection's watch on one path.
+ * This machine describes one entry of a watch table, which is one connection's watch on one path.
  *
- * A server has four tables, so one connection can have four entries for a path. Entries of the data and the child table are
- * `standard`; the other two tables have the `persistent` and the `recursive` ones. `WatchTable` routes the events: the data
- * table never gets CHILDREN_CHANGED, and the child table gets CHANGED only for a deletion.
+ * A server has four tables, so one connection can have four entries for a path. Entries of the data and child tables use the
+ * state `standard`, and entries of the other two tables use `persistent` and `recursive`. `WatchTable` routes the events. It
+ * never sends CHILDREN_CHANGED to the data table, and sends CHANGED to the child table only for a deletion.
  */
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'

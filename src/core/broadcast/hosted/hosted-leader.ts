@@ -1,9 +1,9 @@
 /**
- * `LeaderCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
- * host may report events at any time, also from within a callback.
+ * This class wraps `LeaderCore` in callbacks. Each effect becomes a call to the host, which is the program that provides
+ * disk, network and state. The host may report events at any time, even from within a callback.
  *
- * `LeaderCore` is a Zab leader without I/O, whose methods return effects. The inherited `loop.run` runs one such step at a
- * time, and passes its effects to `call`. An `id` names a learner's connection.
+ * `LeaderCore` is a Zab leader without I/O, whose methods return effects. The inherited `loop.run` runs one such method call
+ * (a "step") at a time, and passes its effects to `call`. An `id` identifies a learner's connection.
  */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
@@ -110,14 +110,14 @@ export class Leader extends HostedRole<LeaderEffect> {
   }
 
   /**
-   * Proposes a write with the next zxid. `build` creates its transaction. It is called at once or after the current
-   * step, and never if this server isn't leading or the epoch's zxids are used up.
+   * Proposes a write with the next zxid. `build` creates the transaction, and is called either at once or after the current
+   * event has been handled. It is never called if this server isn't leading, or if the epoch has run out of zxids.
    */
   propose(build: (zxid: Zxid) => Transaction): void {
     this.take({ type: 'PROPOSE', build })
   }
 
-  /** Calls back once all current proposals are committed; never, if this server stops leading before. */
+  /** Calls `answer` once all current proposals are committed. If this server stops leading first, `answer` is never called. */
   whenCommitted(answer: () => void): void {
     this.loop.run(() => {
       if (this.isEstablished) this.commitCallbacks.push(answer)
@@ -152,8 +152,8 @@ export class Leader extends HostedRole<LeaderEffect> {
   }
 
   /**
-   * Activates a configuration in the middle of a step, because the core needs the host's answer. Earlier effects are executed
-   * first, to keep their order.
+   * Activates a configuration while the core is still handling an event, because the core needs the host's response to
+   * continue. The effects that the core has produced so far are executed first, to keep their order.
    * @returns whether this server can still lead
    */
   private activate(config: string): boolean {

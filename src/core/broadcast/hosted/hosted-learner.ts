@@ -1,10 +1,10 @@
 /**
- * `LearnerCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
- * host may report events at any time, also from within a callback. The leader's messages are queued while the learner waits for
- * its disk.
+ * This class wraps `LearnerCore` in callbacks. Each effect becomes a call to the host, which is the program that provides
+ * disk, network and state. The host may report events at any time, even from within a callback. The leader's messages are
+ * queued while the learner waits for its disk.
  *
  * `LearnerCore` is a Zab follower or observer without I/O, whose methods return effects. The inherited `loop.run` runs one
- * such step, and passes its effects to `call`. During another step, it only queues the new one.
+ * such method call (a "step"), and passes its effects to `call`. If another step is still running, it queues the new step.
  */
 import type { LeaderMessage } from '../../wire/peer/quorum-message.js'
 import { HostedRole } from './hosted-role.js'
@@ -34,7 +34,10 @@ export class Learner extends HostedRole<LearnerEffect> {
     return this.learner.state
   }
 
-  /** Whether it processes messages. The host should stop reading otherwise; messages that it has read already are kept. */
+  /**
+   * Whether the learner is ready to process messages. While this is false, the host should stop reading from the leader.
+   * Messages that the host has already read are queued.
+   */
   get isReading(): boolean {
     return this.learner.isReading
   }
@@ -95,15 +98,18 @@ export class Learner extends HostedRole<LearnerEffect> {
     this.run(() => this.learner.step(event))
   }
 
-  /** Runs a step, and then the queued messages, because the step may have added one or ended the wait for the disk. */
+  /**
+   * Runs a step, and then processes the queued messages, because the step may have queued a message or ended a wait for the
+   * disk.
+   */
   private run(step: () => readonly LearnerEffect[]): void {
     this.loop.run(step)
     this.loop.run(() => this.drainInbox())
   }
 
   /**
-   * Processes the queued messages, one in each step, until the learner has to wait for its disk. The nested `loop.run` only
-   * queues the next call, which runs after this message's effects.
+   * Processes the queued messages one at a time, until the learner has to wait for its disk. The nested `loop.run` doesn't
+   * recurse. It queues the next call, which runs after this message's effects have been executed.
    */
   private drainInbox(): readonly LearnerEffect[] {
     const { learner, inbox } = this

@@ -1,6 +1,6 @@
 /**
- * The base class of `Leader` and `Learner`. It turns the effects that both have into calls of the host, the program that embeds
- * them, and the host's reports about its disk into events.
+ * This is the base class of `Leader` and `Learner`. It turns the effects that both roles share into calls to the host, which
+ * is the program that embeds them. It also turns the host's reports about its disk into events.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../effect-loop.js'
@@ -22,8 +22,8 @@ type RoleEffect = Extract<
 
 export abstract class HostedRole<Effect extends LeaderEffect | LearnerEffect> {
   /**
-   * Subclasses run each step through it. It executes all effects of a step before the next step, even if an effect causes
-   * that one.
+   * Subclasses handle each event through this loop. It executes all effects of one event before it handles the next event,
+   * even if one of those effects triggers the next.
    */
   protected readonly loop = new EffectLoop<Effect>((effect) => this.call(effect))
 

@@ -32,13 +32,14 @@ export interface LeaderHost extends RoleHost, OlderLog {
   /** Ends a connection; it need not be reported as disconnected. `why` is for the log. */
   close(id: number, why: string): void
   /**
-   * Sends SNAP with `upTo`, and then a snapshot with all transactions up to it and perhaps later ones. The host calls
-   * `Leader.progress` while it sends, so that the learner doesn't time out, and `Leader.snapshotSent` at the end.
+   * Sends SNAP with the zxid `upTo`, followed by a snapshot that contains all transactions up to that zxid, and perhaps later
+   * ones. While it sends, the host calls `Leader.progress` so that the learner doesn't time out. At the end it calls
+   * `Leader.snapshotSent`.
    */
   sendSnapshot(id: number, upTo: Zxid): void
   /**
-   * A reconfiguration is committed: its configuration is active from now on (RECONFIGURATION-23). @returns whether this server
-   * can lead by it (RECONFIGURATION-30)
+   * Called when a reconfiguration is committed. Its configuration is active from now on (RECONFIGURATION-23).
+   * @returns whether this server can lead the new configuration (RECONFIGURATION-30)
    */
   readonly activated?: (config: string) => boolean
   /** The role has ended, and each connection was closed. */
@@ -57,7 +58,7 @@ export interface LeaderHost extends RoleHost, OlderLog {
   readonly synchronizes?: (learner: Synchronized, by: Choice) => void
   /** For the log: a learner starts to lag, or has caught up. */
   readonly lagged?: (sid: bigint, isBehind: boolean) => void
-  /** For traces: a step of the leader's machine, with the paths of its states. */
+  /** Called for tracing after each transition of the leader's machine, with the paths of the states before and after it. */
   readonly stepped?: ((event: LeaderEvent, before: string, after: string) => void) | undefined
 }
 
@@ -71,12 +72,12 @@ export interface LeaderQueries extends OlderLog {
   /** BROADCAST-34: whether a logged transaction fits a packet. All do by default. */
   fitsPacket?(transaction: Transaction): boolean
   /**
-   * RECONFIGURATION-30: whether a server can lead the configuration that is being committed. The core asks about its own
-   * server first, and about successors if the answer is no. `Leader` answers the first question by calling
-   * `LeaderHost.activated`, so there it also activates the configuration.
+   * Whether a server can lead the configuration that is being committed (RECONFIGURATION-30). The core asks about its own
+   * server first, and asks about possible successors only if the answer is no. The class `Leader` answers the first question
+   * by calling `LeaderHost.activated`, so in that class the question also activates the configuration.
    */
   canLead?(sid: bigint, config: string): boolean
-  /** Whether the core reports each transition of its machine. Without that, most ACKs produce no output, which is faster. */
+  /** Whether the core reports each transition of its machine. If it doesn't, most ACKs produce no effects, which is faster. */
   readonly isTraced?: boolean
 }
 
@@ -84,7 +85,10 @@ export interface LeaderOptions extends RoleOptions {
   readonly quorums: Quorums
   /** The configuration's text for NEWLEADER, which may depend on the epoch (BROADCAST-101); null where there is none. */
   readonly config?: string | null | ((epoch: number) => string)
-  /** The active configuration's version, if a reconfig has made it (RECONFIGURATION-46). It is read at each synchronization. */
+  /**
+   * The version of the active configuration, if a reconfig created that configuration (RECONFIGURATION-46). The leader reads
+   * this field again whenever it synchronizes a learner.
+   */
   readonly lastReconfig?: Zxid | undefined
   /** Every learner is sent a snapshot (`forceSnapSync`). */
   readonly forceSnapSync?: boolean

@@ -16,7 +16,7 @@ export interface RoleHost {
   append(transaction: Transaction): void
   /** Applies a committed transaction, in order. The committed log has it already. */
   commit(transaction: Transaction): void
-  /** The server is in sync with a quorum (leader) or with its leader (learner): it serves clients from here on. */
+  /** Called when a leader is in sync with a quorum, or a learner with its leader. The server serves clients from now on. */
   established(epoch: number): void
 }
 
@@ -25,16 +25,19 @@ export interface RoleOptions {
   /** The two epochs, as they are on disk. */
   readonly acceptedEpoch: number
   readonly currentEpoch: number
-  /** The last transaction that is applied, which is the log's last too (BROADCAST-63). */
+  /** The zxid of the last applied transaction, which is also the last transaction in the log (BROADCAST-63). */
   readonly lastZxid: Zxid
   /** The server keeps one log through all roles: each role adds the transactions that it commits. */
   readonly committedLog: CommittedLog
   /** Milliseconds. */
   readonly tickTime: number
-  /** Ticks that discovery and synchronization may take, and that the other side may be silent meanwhile. */
+  /** The number of ticks that discovery and synchronization may take. It also limits the other side's silence in those phases. */
   readonly initLimit: number
   /** Ticks that the other side may be silent afterwards. */
   readonly syncLimit: number
-  /** Version of the ensemble's configuration (BROADCAST-68, BROADCAST-94); 0 where it is left out. Read for each learner. */
+  /**
+   * The version of the ensemble's configuration, which defaults to 0 (BROADCAST-68, BROADCAST-94). It is read again for each
+   * learner.
+   */
   readonly configVersion?: bigint
 }
