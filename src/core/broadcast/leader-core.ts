@@ -1,14 +1,15 @@
 /**
- * A Zab leader without I/O (BROADCAST-20 to 69). Each method handles one event, and returns its effects: what to write, send,
- * apply and close. The caller executes them before the next event. After the effect LEFT, the role is over.
+ * This class is a Zab leader without I/O (BROADCAST-20 to 69). Each method handles one event, which is called a "step", and
+ * returns effects that say what to write, send, apply and close. The caller executes them before the next event. After the
+ * effect LEFT, the role is over.
  *
- * `leader-machine.ts` has the protocol's states, and `leader-role.ts` its guards and actions. An `id` names a learner's
- * connection. The `role` holds the protocol's variables, and its methods append to `role.effects`. `queries` are callbacks
- * into the caller, for answers that a step needs at once.
+ * `leader-machine.ts` defines the protocol's states, and `leader-role.ts` their guards and actions. An `id` identifies a
+ * learner's connection. The `role` holds the protocol's variables, and its methods append to `role.effects`. `queries` are
+ * callbacks into the caller, for questions that must be answered during a step.
  *
- * Three byte counts describe a slow learner. "Unsent" bytes are in the caller's send buffer. "Queued" bytes are messages
- * that this leader still holds back during synchronization. "Kept" bytes were sent or queued before UPTODATE, and estimate
- * what the learner has to buffer in its own memory.
+ * Three byte counts describe a slow learner. "Unsent" bytes are in the caller's send buffer. "Queued" bytes are messages that
+ * this leader still holds back during synchronization. "Kept" bytes were sent or queued before UPTODATE, and estimate what
+ * the learner has to buffer in its own memory.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
@@ -54,7 +55,10 @@ export interface ConnectedLearner {
 
 export class LeaderCore {
   private stateNumber = machine.initial
-  /** ENSEMBLE-61: why it takes no more writes, and leaves once the outstanding ones are committed. */
+  /**
+   * The reason why this leader is retiring, if it is. A retiring leader accepts no more writes, and steps down once the
+   * outstanding ones are committed (ENSEMBLE-61).
+   */
   private retireReason: string | undefined
   /**
    * Counts half ticks, the unit of `heardAt`. `passed(now)` advances the count if a half tick has ended, and returns
@@ -172,16 +176,16 @@ export class LeaderCore {
   }
 
   /**
-   * Reports a learner's unsent bytes, not counting those of a snapshot. Call it whenever they grow. A learner with too many
-   * may be dropped (BROADCAST-69).
+   * Reports how many bytes wait in a learner's send buffer, not counting those of a snapshot. Call it whenever that number
+   * grows. The leader may drop a learner whose backlog is too large (BROADCAST-69).
    */
   backlog(id: number, bytes: number): readonly LeaderEffect[] {
     return this.withLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
   }
 
   /**
-   * BROADCAST-69: whether writes should wait for a learner, because it is alive and its unsent or kept bytes exceed
-   * `limit`. Without the option `stallTimeout`, writes wait for no learner.
+   * Whether new writes should wait for a slow learner (BROADCAST-69). They should if the learner is alive, and its unsent or
+   * kept bytes exceed `limit`. Without the option `stallTimeout`, writes never wait.
    */
   waitsFor(id: number, unsent: number, limit: number): boolean {
     const learner = this.role.learners.get(id)
@@ -198,13 +202,14 @@ export class LeaderCore {
     return this.withLearner(id, (learner) => this.role.drop(learner, why))
   }
 
-  /** A learner's queued bytes. They are sent at the end of its snapshot, or after its UPTODATE. */
+  /** The number of bytes that are queued for a learner. They are sent when its snapshot is complete, or after its UPTODATE. */
   queuedFor(id: number): number {
     return this.role.learners.get(id)?.queuedSize ?? 0
   }
 
   /**
-   * ANSWERS-21: answers a `sync` once all current proposals are committed; never, if this server stops leading before.
+   * Answers a `sync` once all current proposals are committed (ANSWERS-21). If this server stops leading first, the `sync` is
+   * never answered.
    * @param id the learner that asks; undefined for a client of this server
    */
   sync(id?: number): readonly LeaderEffect[] {
@@ -221,7 +226,7 @@ export class LeaderCore {
     return this.step({ type: 'HALF_TICK' })
   }
 
-  /** ENSEMBLE-61: takes no more writes, and stops leading once the outstanding ones are committed. */
+  /** Stops accepting writes, and steps down once the outstanding writes are committed (ENSEMBLE-61). */
   retire(why: string): readonly LeaderEffect[] {
     this.retireReason ??= why
     this.leaveIfDue()
@@ -235,8 +240,8 @@ export class LeaderCore {
   }
 
   /**
-   * Removes and returns the effects collected so far. Every step ends with it. A callback of `queries` that has side
-   * effects calls it in the middle of a step, to execute the earlier effects first.
+   * Removes and returns the effects collected so far. Every handler of an event ends by calling this. A `queries` callback
+   * that has side effects calls it earlier, so that the effects collected so far are executed before its own.
    */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role
@@ -246,8 +251,9 @@ export class LeaderCore {
   }
 
   /**
-   * BROADCAST-68: checks a learner's identification, and returns whether it is accepted. A refused learner is dropped. An
-   * accepted one gets its `info`, and replaces an earlier connection of the same server.
+   * Checks the message with which a learner identifies itself, and returns whether the learner is accepted (BROADCAST-68). A
+   * refused learner is dropped. For an accepted learner, `info` is stored, and any earlier connection from the same server is
+   * closed.
    */
   private admit(
     learner: LearnerHandler,
@@ -287,8 +293,9 @@ export class LeaderCore {
   }
 
   /**
-   * Ends the role if a reconfig has named a successor, or if a retiring leader has nothing left to commit. `transition`
-   * calls this again after GIVE_UP, but ignores a second GIVE_UP in the final state.
+   * Ends the role if a reconfig has chosen a successor, or if a retiring leader has nothing left to commit. `transition`
+   * calls this method again after GIVE_UP, but the recursion stops there, because `transition` ignores events in the final
+   * state.
    */
   private leaveIfDue(): void {
     const { commits } = this.role

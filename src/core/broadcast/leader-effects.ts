@@ -1,6 +1,7 @@
 /**
- * The outputs of a leader's step, which the server executes in order. A message that depends on a disk write is never in the
- * same step as that write: it follows the report that the write is durable.
+ * These are the effects that a leader returns for an event, which the server executes in order. A message that depends on a
+ * disk write is never returned together with that write. It is only returned once the server has reported that the write is
+ * durable.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -18,11 +19,12 @@ export type LeaderEffect =
   | { readonly type: 'SEND'; readonly to: number; readonly message: LeaderMessage }
   /** Send SNAP with `upTo`, then the tree as it is now or later. */
   | { readonly type: 'SEND_SNAPSHOT'; readonly to: number; readonly upTo: Zxid }
-  // Disk writes. They must become durable in this order, and the server reports each one then.
+  // These three are disk writes. They must become durable in order, and the server reports each write when it is durable.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
   | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
-  // The state in memory: make the configuration in `text` the active one, or apply a transaction.
+  // These two change the state in memory. ACTIVATED switches to the configuration in `text`, and COMMIT applies a
+  // transaction.
   | { readonly type: 'ACTIVATED'; readonly text: string }
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
   // For clients.
@@ -33,7 +35,8 @@ export type LeaderEffect =
   // The end of a connection, and of the role.
   | { readonly type: 'CLOSE'; readonly to: number; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: Leaving }
-  // For the log, and for traces: a step of the leader's machine, with the paths of its states.
+  // SYNCHRONIZES and LAGGED are only for the log. STEPPED is for traces, and reports a transition of the leader's machine
+  // with the paths of the states before and after it.
   | { readonly type: 'SYNCHRONIZES'; readonly learner: Synchronized; readonly by: Choice }
   | { readonly type: 'LAGGED'; readonly sid: bigint; readonly isBehind: boolean }
   | {

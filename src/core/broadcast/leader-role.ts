@@ -1,10 +1,11 @@
 /**
- * The variables of a leader, and the guards and actions of `leader-machine.ts`, in the order of Zab's phases. Actions do no
- * I/O: they append to `effects`. A learner's `stage` is its state in `learner-handler-machine.ts`.
+ * This class holds the variables of a leader, and the guards and actions of `leader-machine.ts`, in the order of Zab's
+ * phases. Actions do no I/O, and only append to `effects`. A learner's `stage` is its state in `learner-handler-machine.ts`.
  *
- * The stages are `connected`, `informed` (has sent its info), `offered` (was sent LEADERINFO), `waiting` (for the epoch's
- * quorum), `synchronizing`, `newLeader` (was sent NEWLEADER), `acked` and `uptodate`. `advance` moves a learner on, which
- * also sends that stage's message. The clock counts half ticks, so limits in ticks are doubled.
+ * The stages are `connected`, `informed` (the learner has sent its info), `offered` (it was sent LEADERINFO), `waiting`
+ * (until a quorum accepts the epoch), `synchronizing`, `newLeader` (it was sent NEWLEADER), `acked` and `uptodate`. `advance`
+ * moves a learner to its next stage, and sends that stage's message. The clock counts half ticks, so limits that are given in
+ * ticks are doubled.
  */
 import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -35,7 +36,10 @@ export class LeaderRole implements LearnersLeader {
   epoch = 0
   readonly learners = new Learners()
   readonly commits: Commits
-  /** The voters that have sent FOLLOWERINFO, ACKEPOCH, and the ACK of NEWLEADER. The leader needs a quorum of each in turn. */
+  /**
+   * These three sets hold the voters that have sent FOLLOWERINFO, ACKEPOCH, and the ACK of NEWLEADER, respectively. The
+   * leader needs a quorum in each set, one after the other.
+   */
   readonly connected: VotersSet
   readonly accepted: VotersSet
   readonly synced: VotersSet
@@ -99,7 +103,10 @@ export class LeaderRole implements LearnersLeader {
 
   // Discovery
 
-  /** BROADCAST-21: the new epoch exceeds every accepted epoch of a quorum, and so every epoch that was ever established. */
+  /**
+   * BROADCAST-21: the new epoch must exceed the accepted epoch of each server in a quorum. It then also exceeds every epoch
+   * that was ever established.
+   */
   beginLeading(): void {
     this.proposeEpochAfter(this.options.acceptedEpoch)
     this.connected.add(this.options.sid)
@@ -148,11 +155,11 @@ export class LeaderRole implements LearnersLeader {
     return learner.stage === stages.offered
   }
 
-  /** BROADCAST-27: whether the learner is ahead of this leader. It may have committed writes that synchronization would delete. */
+  /** BROADCAST-27: whether the learner is ahead of this leader. If so, synchronizing it could delete committed writes. */
   isAhead(event: On<'ACKEPOCH'>): boolean {
     const { currentEpoch, lastZxid } = event.message
     const { currentEpoch: own, lastZxid: last, quorums } = this.options
-    // RECONFIGURATION-45: the leader may need a server that has no vote yet, even if it is ahead.
+    // RECONFIGURATION-45: a server without an active vote is accepted even if it is ahead, because the leader may need it.
     if (!this.isOffered(event) || quorums.active?.isVoter(event.learner.sid) === false) return false
     return currentEpoch > own || (currentEpoch === own && lastZxid > last)
   }
@@ -197,7 +204,10 @@ export class LeaderRole implements LearnersLeader {
     else this.advance(learner, 'SENT')
   }
 
-  /** Sends DIFF, TRUNC or SNAP, and to a follower the outstanding proposals. New writes follow from here on (BROADCAST-36). */
+  /**
+   * Sends DIFF, TRUNC or SNAP. A follower is also sent the outstanding proposals. From now on, new writes are forwarded to
+   * the learner too (BROADCAST-36).
+   */
   beginSynchronization(learner: LearnerHandler): void {
     const { committedLog, forceSnapSync = false } = this.options
     const choice = choose(
@@ -223,7 +233,10 @@ export class LeaderRole implements LearnersLeader {
     for (const transaction of this.proposals.after(choice.upTo)) learner.sendOutstanding(transaction)
   }
 
-  /** BROADCAST-30: votes compare `currentEpoch` first. Without it on disk, an older history could win over this one after a crash. */
+  /**
+   * BROADCAST-30: elections compare `currentEpoch` first. If the new epoch weren't on disk, a server with an older history
+   * could beat this one in an election after a crash.
+   */
   writeCurrentEpoch(): void {
     this.effects.push({ type: 'WRITE_CURRENT_EPOCH', epoch: this.epoch })
   }
@@ -253,7 +266,7 @@ export class LeaderRole implements LearnersLeader {
 
   // Broadcast
 
-  /** BROADCAST-39: the epoch begins. The leader's history is that of the ensemble, and its zxids restart. */
+  /** BROADCAST-39: begins the epoch. The leader's history becomes the ensemble's history, and zxids restart at (epoch, 0). */
   establish(): void {
     const zxid = makeZxid(this.epoch, 0n)
     this.commits.begin(zxid)
@@ -261,7 +274,10 @@ export class LeaderRole implements LearnersLeader {
     this.effects.push({ type: 'ESTABLISHED', epoch: this.epoch })
   }
 
-  /** RECONFIGURATION-40: UPTODATE activates the configuration of NEWLEADER, so it waits until that configuration is committed. */
+  /**
+   * RECONFIGURATION-40: UPTODATE makes a learner activate the configuration that its NEWLEADER carried. So the leader sends
+   * UPTODATE only once that configuration is committed.
+   */
   sendUptodate(): void {
     for (const learner of this.learners.all())
       if (
@@ -285,14 +301,20 @@ export class LeaderRole implements LearnersLeader {
     this.proposals.ackOwn(zxid)
   }
 
-  /** Whether an ACK is for the learner's next uncommitted proposal. It must skip none, because it counts for all earlier ones too. */
+  /**
+   * Whether an ACK is for the oldest uncommitted proposal that this learner hasn't acknowledged yet. A learner must not skip
+   * a proposal, because an ACK also counts for all earlier proposals.
+   */
   isOutstandingAck({ learner, message }: On<'ACK'>): boolean {
     const { lastCommitted, lastProposed } = this.proposals
     const last = learner.acknowledged > lastCommitted ? learner.acknowledged : lastCommitted
     return learner.stage === stages.uptodate && message.zxid === last + 1n && message.zxid <= lastProposed
   }
 
-  /** BROADCAST-57: whether an ACK is redundant, and is ignored: its zxid is committed, already acknowledged, or at most (epoch, 0). */
+  /**
+   * BROADCAST-57: whether an ACK is redundant and can be ignored. It is redundant if its zxid is already committed, was
+   * already acknowledged by this learner, or is at most (epoch, 0).
+   */
   isKnownAck({ learner, message }: On<'ACK'>): boolean {
     const { zxid } = message
     if (!learner.isForwarded || learner.stage === stages.synchronizing) return false
@@ -337,11 +359,12 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /**
-   * Whether the leader must resign, because it can't commit any more. Usually, too few voters are connected.
+   * Whether the leader must step down because it can no longer commit. The usual cause is that too few voters are connected.
    *
-   * A reconfiguration adds two cases. Proposals that were made while it was pending need a quorum of the old voters too,
-   * which `canCommitWith` checks. Those voters may have left or become observers, or they may be connected but silent.
-   * Either blocks all later writes. The next leader needs only the new quorum, and so can commit them.
+   * A reconfiguration adds two more causes. Proposals that were made while it was pending also need a quorum of the old
+   * voters, which `canCommitWith` checks. Those voters may have left or become observers, or they may be connected but
+   * silent. In both cases, all later writes are blocked. The next leader needs only a quorum of the new voters, so it can
+   * commit those proposals.
    */
   hasLostQuorum(): boolean {
     const { learners, proposals } = this
@@ -351,12 +374,15 @@ export class LeaderRole implements LearnersLeader {
       !proposals.canCommitWith(learners.acknowledging(sid))
     )
       return true
-    // Silent old voters are a reason to resign only if a quorum of the new voters has been heard recently.
+    // If the old voters are merely silent, step down only if a quorum of the new voters has responded recently.
     const responsive = learners.acknowledging(sid, this.clock.count - 2 * earlierVoterTicks)
     return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
   }
 
-  /** BROADCAST-61: its ACKs no longer count. If it reconnects, TRUNC may remove those proposals from its log. */
+  /**
+   * BROADCAST-61: removes a learner, so that its ACKs no longer count. If it reconnects, a TRUNC may remove the acknowledged
+   * proposals from its log.
+   */
   dropLearner({ learner }: { readonly learner: LearnerHandler }): void {
     this.learners.remove(learner)
   }
@@ -395,8 +421,8 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /**
-   * BROADCAST-69: drops a learner with too many unsent bytes (`waiting`). The bytes of its synchronization are allowed on
-   * top.
+   * BROADCAST-69: drops a learner if its unsent bytes (`waiting`) exceed the backlog limit. The limit is raised by the number
+   * of bytes that were sent to synchronize that learner.
    */
   checkBacklog(learner: LearnerHandler, waiting: number): void {
     if (this.isAwaited(learner)) return
@@ -423,14 +449,20 @@ export class LeaderRole implements LearnersLeader {
     this.epoch = Math.max(this.epoch, acceptedEpoch + 1)
   }
 
-  /** RECONFIGURATION-46: whether a learner has missed a reconfig, and a NEWLEADER that is sent now can't make up for that. */
+  /**
+   * RECONFIGURATION-46: whether a learner has missed a reconfig, and can't learn of it from a NEWLEADER sent now. That is the
+   * case while this leader isn't established, or another reconfig is pending.
+   */
   private wouldSkipMembers({ info }: LearnerHandler): boolean {
     const { lastReconfig } = this.options
     if (lastReconfig === undefined || info!.configVersion >= lastReconfig) return false
     return !this.isEstablished || this.pendingReconfiguration !== undefined
   }
 
-  /** Whether the limit of concurrent snapshots is reached. It refuses only observers that no quorum needs (RECONFIGURATION-47). */
+  /**
+   * Whether the leader is already sending the maximum number of snapshots. If so, it refuses only those observers that no
+   * quorum needs (RECONFIGURATION-47).
+   */
   private get sendsManySnapshots(): boolean {
     const sent = this.learners
       .all()
@@ -438,7 +470,10 @@ export class LeaderRole implements LearnersLeader {
     return sent.length >= (this.options.maxSnapshots ?? this.options.mostSnapshots ?? Infinity)
   }
 
-  /** SYNCHRONIZE calls back `beginSynchronization`, which may drop the learner. A DIFF or TRUNC is complete at once. */
+  /**
+   * Synchronizes a learner. The event SYNCHRONIZE calls `beginSynchronization`, which may drop the learner. A DIFF or TRUNC
+   * is sent in full during that call, so SENT can follow at once.
+   */
   private synchronize(learner: LearnerHandler): void {
     this.advance(learner, 'SYNCHRONIZE')
     if (this.learners.get(learner.id) === undefined) return
@@ -446,7 +481,7 @@ export class LeaderRole implements LearnersLeader {
     if (!learner.isReceivingSnapshot) this.advance(learner, 'SENT')
   }
 
-  /** Takes a step of a learner's connection. */
+  /** Moves a learner to its next stage, and restarts its timeout. */
   private advance(learner: LearnerHandler, type: LearnerHandlerEvent['type']): void {
     learner.step({ type })
     learner.heardAt = this.clock.count

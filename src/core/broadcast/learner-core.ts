@@ -1,8 +1,9 @@
 /**
- * A Zab follower or observer without I/O (BROADCAST-20 to 68). Each method handles one event, and returns its effects: what to
- * write, send, apply and close. The caller executes them before the next event. After the effect LEFT, the role is over.
+ * This class is a Zab follower or observer without I/O (BROADCAST-20 to 68). Each method handles one event, and returns
+ * effects that say what to write, send, apply and close. The caller executes them before the next event. After the effect
+ * LEFT, the role is over.
  *
- * `learner-machine.ts` has the protocol's states, and `learner-role.ts` its guards and actions.
+ * `learner-machine.ts` defines the protocol's states, and `learner-role.ts` their guards and actions.
  */
 import { compile } from '../machine/compile.js'
 import type { LeaderMessage } from '../wire/peer/quorum-message.js'
@@ -17,7 +18,7 @@ import { weigh } from '../tree/txn-size.js'
 const machine = compile(learnerMachine)
 const broadcast = machine.stateOf('broadcast')
 const receivingSnapshot = machine.stateOf('synchronization.receivingSnapshot')
-/** The states in which it reads no message, because it waits for a disk write or for the rest of a snapshot. */
+/** In these states the learner reads no messages, because it is waiting for a disk write or for the rest of a snapshot. */
 const busyStates = new Set([
   receivingSnapshot,
   ...[
@@ -50,7 +51,7 @@ export class LearnerCore {
     return machine.stateName(this.stateNumber)
   }
 
-  /** Whether it can take a message: otherwise it waits for the disk, or for a snapshot. */
+  /** Whether the learner can handle a message now. It can't while it waits for the disk or for a snapshot. */
   get isReading(): boolean {
     return !busyStates.has(this.stateNumber)
   }
@@ -60,7 +61,7 @@ export class LearnerCore {
     return this.stateNumber === broadcast
   }
 
-  /** Roughly the memory of the transactions that it has not applied. Each call weighs them all. */
+  /** Estimates the memory used by the transactions that the learner has not applied yet. Each call measures all of them again. */
   get keptBytes(): number {
     return this.role.kept.list().reduce((sum, transaction) => sum + weigh(transaction), 0)
   }
@@ -76,7 +77,10 @@ export class LearnerCore {
     return this.step(message)
   }
 
-  /** The leader is alive: more of a snapshot has arrived, or a message that has to wait. */
+  /**
+   * Restarts the leader's timeout. Call it when more of a snapshot arrives, or when a message arrives that can't be handled
+   * yet.
+   */
   progress(): void {
     this.role.heardAt = this.clock.count
   }
@@ -84,7 +88,7 @@ export class LearnerCore {
   /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
   tick(now: number): readonly LearnerEffect[] {
     if (this.hasLeft || !this.clock.passed(now)) return noEffects
-    // Waiting for its own disk doesn't count towards the leader's timeout. Waiting for a snapshot does.
+    // Time spent waiting for this server's disk doesn't count as the leader's silence, but waiting for a snapshot does.
     if (busyStates.has(this.stateNumber) && this.stateNumber !== receivingSnapshot) this.progress()
     return this.step({ type: 'HALF_TICK' })
   }

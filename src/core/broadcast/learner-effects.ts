@@ -1,6 +1,6 @@
 /**
- * The outputs of a learner's step, which the server executes in order. An acknowledgement is never in the same step as its disk
- * write: it follows the report that the write is durable.
+ * These are the effects that a learner returns for an event, which the server executes in order. An acknowledgement is never
+ * returned together with its disk write. It is only returned once the server has reported that the write is durable.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -12,7 +12,7 @@ export type LearnerEffect =
   | { readonly type: 'SEND'; readonly message: LearnerMessage }
   /** Send a PING with the sessions that were active here since the last one (BROADCAST-59). */
   | { readonly type: 'ANSWER_PING' }
-  // Disk writes. They must become durable in this order, and the server reports each one then.
+  // These five are disk writes. They must become durable in order, and the server reports each write when it is durable.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
   | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
@@ -42,7 +42,7 @@ export type LearnerEffect =
   // The end of the connection, and of the role.
   | { readonly type: 'CLOSE'; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: LearnerLeaving }
-  /** For traces: a step of the learner's machine, with the paths of its states. */
+  /** Reports a transition of the learner's machine for traces, with the paths of the states before and after it. */
   | {
       readonly type: 'STEPPED'
       readonly event: LearnerEvent

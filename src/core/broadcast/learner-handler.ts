@@ -1,9 +1,9 @@
 /**
- * The leader's side of one learner's connection: its stage in `learner-handler-machine.ts`, its ACKs, and the messages that are
- * held back during its synchronization.
+ * This class is the leader's side of one learner's connection. It stores the learner's stage in `learner-handler-machine.ts`,
+ * its ACKs, and the messages that are held back during its synchronization.
  *
- * Messages are held back in two cases. During a snapshot, all proposals and commits wait for its end. For an Apache
- * learner, uncommitted proposals and everything after NEWLEADER also wait for UPTODATE (`waitsForUptodate`).
+ * Messages are held back in two cases. While a snapshot is being sent, all proposals and commits wait until it is complete.
+ * For an Apache learner, uncommitted proposals and everything after NEWLEADER also wait until UPTODATE (`waitsForUptodate`).
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
@@ -75,15 +75,19 @@ export class LearnerHandler implements LearnerHandlerContext {
   /** The half tick of its last message or change of state. */
   heardAt = 0
   /**
-   * Bytes sent to synchronize it. A leader drops a learner with too many unsent bytes (its backlog). These bytes are
-   * allowed on top until the ACK of NEWLEADER, or a learner that needs a large DIFF could never join.
+   * The number of bytes that were sent to synchronize this learner. A leader drops a learner that has too many unsent bytes,
+   * but raises that limit by this number until the learner acknowledges NEWLEADER. Otherwise a learner that needs a large
+   * DIFF could never join.
    */
   synchronizationSize = 0
   /** Bytes of the messages in `queue`. */
   queuedSize = 0
   /** Bytes that were sent or queued before UPTODATE, which the learner may keep in memory until then. */
   keptSize = 0
-  /** RECONFIGURATION-40: the reconfiguration that was pending at its NEWLEADER. UPTODATE waits for that commit. */
+  /**
+   * RECONFIGURATION-40: the zxid of the reconfiguration that was pending when this learner was sent NEWLEADER. The learner is
+   * sent UPTODATE only after that reconfiguration is committed.
+   */
   awaitedReconfiguration: Zxid | undefined
   private queue: LeaderMessage[] = []
 
@@ -102,7 +106,10 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.isFollower && this.leader.isVoter(this.sid)
   }
 
-  /** The sid to count in the quorums that establish the leader, if any. An observer's pending promotion counts (RECONFIGURATION-47). */
+  /**
+   * The learner's sid if it counts toward the quorums that establish the leader, and otherwise undefined. An observer counts
+   * if the pending configuration makes it a voter (RECONFIGURATION-47).
+   */
   get voter(): bigint | undefined {
     return this.isVoter || this.leader.gainsVote(this.sid) ? this.sid : undefined
   }
@@ -148,20 +155,26 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.isReceivingSnapshot || this.isHeldUntilUptodate
   }
 
-  /** Sends a proposal or commit at once, or after the snapshot or UPTODATE. */
+  /** Sends a proposal or commit, or queues it if messages are being held back until the end of a snapshot or until UPTODATE. */
   forward(message: LeaderMessage): void {
     if (this.stage !== stages.uptodate) this.keptSize += this.sizeOf(message)
     if (this.isQueueing) this.enqueue(message)
     else this.leader.send(this.id, message)
   }
 
-  /** Sends a part of its synchronization, which doesn't count for its backlog (BROADCAST-69). */
+  /**
+   * Sends a message that is part of the learner's synchronization, and so doesn't count toward its backlog limit
+   * (BROADCAST-69).
+   */
   sendLacking(message: LeaderMessage): void {
     if (!this.isReceivingSnapshot) this.synchronizationSize += this.sizeOf(message)
     this.forward(message)
   }
 
-  /** BROADCAST-33: each committed transaction is a proposal, and its commit. */
+  /**
+   * BROADCAST-33: sends DIFF or TRUNC, and then a PROPOSAL and a COMMIT for each committed transaction that the learner
+   * lacks.
+   */
   sendChosen({ type, zxid, transactions }: LogChoice): void {
     this.sendLacking({ type, zxid })
     for (const transaction of transactions) {
@@ -188,8 +201,8 @@ export class LearnerHandler implements LearnerHandlerContext {
   }
 
   /**
-   * BROADCAST-37: sends the messages that were queued during the snapshot. They precede NEWLEADER, because the fuzzy snapshot
-   * may have parts of their transactions, and the learner saves its tree at NEWLEADER.
+   * BROADCAST-37: sends the messages that were queued during the snapshot. They must arrive before NEWLEADER, at which the
+   * learner saves its tree, because the fuzzy snapshot may contain only parts of their transactions.
    */
   sendQueue(): void {
     const { lastCommitted } = this.leader

@@ -1,9 +1,9 @@
 /**
- * The variables of a follower or observer, and the guards and actions of `learner-machine.ts`, in the order of Zab's phases.
- * Actions do no I/O: they append to `effects`.
+ * This class holds the variables of a follower or observer, and the guards and actions of `learner-machine.ts`, in the order
+ * of Zab's phases. Actions do no I/O, and only append to `effects`.
  *
- * A proposal is "kept" in memory until it is applied. A learner "starts over" if it can't execute a TRUNC: it reconnects with
- * the zxid 0, and is synchronized like an empty server.
+ * A proposal is "kept" in memory until it is applied. A learner "starts over" if it can't execute a TRUNC, which means that
+ * it reconnects with the zxid 0 and is synchronized like an empty server.
  */
 import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -28,8 +28,8 @@ import type { DatabaseAfter } from './leaving.js'
 import { readConfiguration } from './reconfigured.js'
 
 /**
- * Whether a configuration "moves" this server: gives it another role (RECONFIGURATION-33), or another leader. The server
- * must then leave this role. `nextLeader` is the leader that the commit names, if any.
+ * Whether a configuration "moves" this server, which means that it gets another role (RECONFIGURATION-33) or another leader.
+ * If so, the server must leave its current role. `nextLeader` is the leader that the commit message specifies, if any.
  */
 export type IsMovedBy = (text: string, nextLeader?: bigint) => boolean
 
@@ -40,22 +40,22 @@ export class LearnerRole {
   epoch = 0
   /** All zxids of this leader are below this one. */
   private nextEpochStart: Zxid = 0n
-  /** The half tick of the leader's last message, or in which this server was busy with its disk. */
+  /** The last half tick in which a message came from the leader, or in which this server was busy with its own disk. */
   heardAt = 0
   /** Proposals that are not applied yet. */
   readonly kept: KeptProposals
   private readonly acks: Acknowledgements
   /**
-   * With DIFF, committed transactions go to the log first. After SNAP and TRUNC they go to memory, and a snapshot saves
-   * them (BROADCAST-44).
+   * Whether the synchronization began with DIFF. If so, committed transactions are logged before they are applied. After SNAP
+   * or TRUNC, they are applied in memory, and a snapshot saves them later (BROADCAST-44).
    */
   private isDiff = false
   private readonly isObserver: boolean
-  /** Whether this role began as an empty server. `hasTruncateFailed` makes the next role do so. */
+  /** Whether this learner connected as an empty server. If `hasTruncateFailed` is set, the next connection will do so. */
   private isStartingOver: boolean
   private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
-  /** The zxid of SNAP, up to which repeated transactions are ignored; undefined if none can come. */
+  /** The zxid of SNAP. Transactions up to this zxid are repeats, and are ignored. It is undefined when no repeats can arrive. */
   private snapshotZxid: Zxid | undefined
   /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
@@ -136,14 +136,20 @@ export class LearnerRole {
     this.isDiff = true
   }
 
-  /** BROADCAST-41: a DIFF from the zxid 0 is applied to an empty tree. `isDiff` stays false, so a snapshot will save it. */
+  /**
+   * BROADCAST-41: a learner that starts over applies the DIFF to an empty tree. `isDiff` stays false, so that the result will
+   * be saved as a snapshot.
+   */
   beginEmpty(): void {
     this.options.committedLog.clear()
     this.snapshotZxid = 0n
     this.effects.push({ type: 'BEGIN_EMPTY' })
   }
 
-  /** BROADCAST-67: no leader has a negative zxid, or one of a later epoch than its own. A restart would reject such data. */
+  /**
+   * BROADCAST-67: a correct leader never sends a negative zxid, or a zxid of a later epoch than its own. If this server
+   * stored such a snapshot, it would reject it at its next start.
+   */
   isPossibleSnapshot({ zxid }: On<'SNAP'>): boolean {
     return zxid >= 0n && zxid < this.nextEpochStart
   }
@@ -158,8 +164,9 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-41, BROADCAST-43: a log that ends before the zxid lacks transactions that the leader expects here. A zxid
-   * with the counter 0 is exempt: it starts an epoch, and is in no log.
+   * BROADCAST-41, BROADCAST-43: whether the truncation succeeded. It has failed if the log now ends before the requested
+   * zxid, because transactions that the leader expects here are missing. A zxid with the counter 0 is exempt, because it
+   * marks the start of an epoch and appears in no log.
    */
   isTruncated({ result }: On<'TRUNCATED'>): boolean {
     return result.isTruncated && (result.lastZxid >= this.truncateTo || counterOf(this.truncateTo) === 0n)
@@ -187,8 +194,9 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-43: after a gap in the zxids, this server would lack a transaction that its last zxid claims. Nothing follows
-   * the unknown zxid -1 (ELECTION-22): such a server needs SNAP.
+   * BROADCAST-43: whether a proposal directly follows the last one. If this server accepted a gap, it would lack a
+   * transaction although its last zxid suggests otherwise. No proposal can follow the unknown zxid -1 (ELECTION-22), so a
+   * server with that zxid needs SNAP.
    */
   isNextProposal({ transaction }: ProposalEvent): boolean {
     const { kept } = this
@@ -203,7 +211,7 @@ export class LearnerRole {
     return this.isDiff && this.isNextInform(event)
   }
 
-  /** BROADCAST-44, BROADCAST-55: a COMMIT names the oldest that is not committed. */
+  /** BROADCAST-44, BROADCAST-55: a COMMIT must be for the oldest proposal that isn't committed yet. */
   isNextCommit({ zxid }: CommitEvent): boolean {
     return this.kept.nextCommit === zxid
   }
@@ -246,13 +254,17 @@ export class LearnerRole {
     this.config = config ?? ''
     if (this.config === '') return
     this.effects.push({ type: 'CONFIGURED', text: this.config })
-    // RECONFIGURATION-40: the configuration may belong to a reconfiguration that is only proposed. Apache's leaders send
-    // UPTODATE without waiting for its commit. UPTODATE must not activate it then: its own commit will.
+    // RECONFIGURATION-40: the configuration may belong to a reconfiguration that isn't committed yet, and Apache's leaders
+    // send UPTODATE without waiting for that commit. In that case UPTODATE must not activate the configuration. It is
+    // activated later, when the reconfiguration is committed.
     const proposed = this.kept.list().slice(this.kept.committedCount)
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
   }
 
-  /** BROADCAST-45: after SNAP or TRUNC the new history is only in memory, and the ACK of NEWLEADER promises that it is on disk. */
+  /**
+   * BROADCAST-45: after SNAP or TRUNC, the new history is only in memory. It must be saved now, because the ACK of NEWLEADER
+   * promises that it is on disk.
+   */
   writeSnapshot(): void {
     this.effects.push({ type: 'WRITE_SNAPSHOT' })
   }
@@ -291,7 +303,10 @@ export class LearnerRole {
     this.acks.epochWritten(this.epoch)
   }
 
-  /** Whether the newest configuration that UPTODATE activates gives this server another role, or its leader no vote. */
+  /**
+   * Whether UPTODATE activates a configuration in which this server has another role, or its leader is no longer a voter. If
+   * it activates several, the newest one counts.
+   */
   isMisplaced(): boolean {
     const later = this.kept.list(this.kept.committedCount)
     const config = [this.config || undefined, ...later.map(readConfiguration)].findLast(
@@ -335,7 +350,10 @@ export class LearnerRole {
     this.acks.logged(zxid)
   }
 
-  /** BROADCAST-67: an observer doesn't log a proposal that is uncommitted at UPTODATE, so it must not apply it (SERVICE-26). */
+  /**
+   * BROADCAST-67: only a follower accepts COMMIT. An observer doesn't log a proposal that is still uncommitted at UPTODATE,
+   * so it must not apply that proposal either (SERVICE-26).
+   */
   isFollowerAndNextCommit(event: CommitEvent): boolean {
     return !this.isObserver && this.isNextCommit(event)
   }
@@ -353,7 +371,7 @@ export class LearnerRole {
     return config !== undefined && this.wouldMove(config, nextLeader)
   }
 
-  /** RECONFIGURATION-24: before the transaction of the configuration is applied. */
+  /** RECONFIGURATION-24: activates a committed configuration. This runs before the reconfig's transaction is applied. */
   activate(event: Activation): void {
     this.activateFrom(event.type === 'INFORMANDACTIVATE' ? event.transaction : this.kept.oldest)
   }
@@ -395,7 +413,7 @@ export class LearnerRole {
     return this.clock.count - this.heardAt > 2 * this.options.initLimit
   }
 
-  /** SERVICE-27: a learner without news from its leader stops serving old data. */
+  /** SERVICE-27: a learner that no longer hears from its leader must leave, so that it stops serving stale data. */
   isSilentForSyncLimit(): boolean {
     return this.clock.count - this.heardAt > 2 * this.options.syncLimit
   }
@@ -421,15 +439,18 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-64: leaves during synchronization. The tree may have transactions that are not on disk, so it is reloaded.
-   * The next role starts over only if TRUNC has failed in this one (BROADCAST-41).
+   * BROADCAST-64: leaves during synchronization. The tree may contain transactions that are not on disk, so it is reloaded.
+   * The server reconnects as an empty server only if a TRUNC has failed on this connection (BROADCAST-41).
    */
   leaveFromDisk(): void {
     this.isStartingOver = this.hasTruncateFailed
     this.leave('fromDisk')
   }
 
-  /** BROADCAST-63: the whole log is applied. The next vote must cover every acknowledged proposal, which may be committed. */
+  /**
+   * BROADCAST-63: leaves during broadcast, and applies the entire log. The server's next vote must cover every proposal that
+   * it has acknowledged, because the leader may have committed any of them.
+   */
   leaveWithLog(): void {
     this.leave('withLog')
   }
@@ -461,7 +482,7 @@ export class LearnerRole {
   /** An observer acknowledges nothing. */
   private log(transaction: Transaction): void {
     const config = readConfiguration(transaction)
-    // RECONFIGURATION-22: the configuration is stored before the ACK. It may be committed, so the next election must know its quorum.
+    // RECONFIGURATION-22: store the configuration before the ACK may commit it, because the next election needs its quorum.
     if (config !== undefined && !this.isObserver) this.effects.push({ type: 'CONFIGURED', text: config })
     if (!this.isObserver) this.acks.expect(transaction.header.zxid)
     this.effects.push({ type: 'APPEND', transaction })
@@ -520,7 +541,10 @@ function describe(event: LearnerEvent): string {
   return 'epoch' in event ? `${event.type} of epoch ${event.epoch}` : event.type
 }
 
-/** Sends a learner's ACKs once the log or the epoch is on disk (BROADCAST-47, 52). No other code sends them. */
+/**
+ * Sends a learner's ACKs, each only once the proposal or the epoch that it acknowledges is on disk (BROADCAST-47, 52). No
+ * other code sends ACKs.
+ */
 export class Acknowledgements {
   private readonly waiting = new Fifo<Zxid>()
   private last: Zxid = 0n

@@ -1,4 +1,7 @@
-/** A leader's learners by connection, with those that receive proposals and commits in lists of their own. */
+/**
+ * Stores a leader's learners by connection id. The followers and the observers that already receive proposals or commits are
+ * also kept in two separate lists.
+ */
 import { type LearnerHandler, stages } from './learner-handler.js'
 
 /** The sid of observers that have no id of their own. Several can be connected at once. */
@@ -37,8 +40,8 @@ export class Learners {
   }
 
   /**
-   * The sids of the leader and of the followers from which it can expect ACKs. A follower that waits for UPTODATE sends none
-   * (RECONFIGURATION-35).
+   * Returns the sids of the leader and of the followers from which it can expect ACKs. A follower that is waiting for
+   * UPTODATE sends no ACKs, so it is left out (RECONFIGURATION-35).
    * @param since leaves out followers whose last message is before this half tick
    */
   acknowledging(leader: bigint, since = 0): ReadonlySet<bigint> {

@@ -1,13 +1,13 @@
 /**
- * The result of a leader or learner whose role has ended: why, and how the server must repair its tree before the next role
- * (BROADCAST-63 to 66).
+ * These types describe the end of a leader's or learner's role. They say why it ended, and what the server must do with its
+ * tree before it takes the next role (BROADCAST-63 to 66).
  */
 
 /**
- * The host's treatment of the tree in memory. `kept`: nothing. `fromDisk`: loads it from disk again, because it may have
- * transactions that are not on disk (BROADCAST-64). `withLog`: flushes its log and applies all logged transactions; if
- * it has applied more than that, it loads the tree from disk (BROADCAST-63). Transactions that could not be written are
- * lost (BROADCAST-66).
+ * What the host must do with the tree in memory. With `kept`, it does nothing. With `fromDisk`, it reloads the tree, which
+ * may contain transactions that are not on disk (BROADCAST-64). With `withLog`, it flushes its log and applies all logged
+ * transactions, or reloads the tree if it has already applied more than the log contains (BROADCAST-63). Transactions that
+ * could not be written are lost (BROADCAST-66).
  */
 export type DatabaseAfter = 'kept' | 'fromDisk' | 'withLog'
 
@@ -15,11 +15,11 @@ export type DatabaseAfter = 'kept' | 'fromDisk' | 'withLog'
 export interface Leaving {
   readonly why: string
   readonly database: DatabaseAfter
-  /** RECONFIGURATION-32: the leader that the last one has named. There is no election then. */
+  /** RECONFIGURATION-32: the successor that the outgoing leader has chosen. If this is set, no election takes place. */
   readonly nextLeader?: bigint | undefined
 }
 
 export interface LearnerLeaving extends Leaving {
-  /** The learner's snapshot can't be truncated: its next role begins as an empty server (BROADCAST-41). */
+  /** Whether the learner must reconnect as an empty server, because its snapshot can't be truncated (BROADCAST-41). */
   readonly startsOver: boolean
 }

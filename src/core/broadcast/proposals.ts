@@ -1,9 +1,9 @@
 /**
- * A leader's uncommitted proposals, and how far each server has logged them. ACKs arrive in order (BROADCAST-52), so one zxid
- * for each server is enough.
+ * This class stores a leader's uncommitted proposals, and tracks how far each server has logged them. ACKs arrive in order
+ * (BROADCAST-52), so it is enough to know one zxid for each server.
  *
  * A proposal that is made while a reconfiguration is pending needs a quorum of both the old and the new voters. `quorums`
- * forgets the old voters once the reconfiguration is active. So `earlier` keeps them for the proposals that are still
+ * forgets the old voters once the reconfiguration is active, so `earlier` keeps them for the proposals that are still
  * outstanding.
  */
 import { assert } from '../assert.js'
@@ -21,7 +21,7 @@ export class Proposals {
   private readonly outstanding = new Fifo<Transaction>()
   /** The last zxid that is durable in this server's log. */
   private logged: Zxid = 0n
-  /** RECONFIGURATION-21: proposals made during the last change of the quorums need the earlier quorums too. */
+  /** RECONFIGURATION-21: the previous configuration's quorums. Proposals up to `upTo` need one of these quorums too. */
   private earlier: { readonly quorums: Quorums; readonly upTo: Zxid } | undefined
 
   constructor(
@@ -42,8 +42,8 @@ export class Proposals {
   }
 
   /**
-   * BROADCAST-53: the leader counts in a quorum only once its own log is durable, like any follower.
-   * @throws RangeError for a zxid that was not proposed, which would count for later proposals
+   * BROADCAST-53: like a follower, the leader counts toward a proposal's quorum only once the proposal is durable in its log.
+   * @throws RangeError if the zxid was not proposed yet, because it would count as an ACK of future proposals
    */
   ackOwn(zxid: Zxid): void {
     if (zxid > this.lastProposed)
@@ -59,8 +59,8 @@ export class Proposals {
   }
 
   /**
-   * Whether these servers satisfy the old configuration, if the oldest proposal needs it. The caller checks the current
-   * one.
+   * Whether these servers are a quorum of the old configuration, or the oldest proposal doesn't need such a quorum. The
+   * caller checks the current configuration.
    */
   canCommitWith(sids: ReadonlySet<bigint>): boolean {
     const oldest = this.outstanding.peek()
@@ -83,8 +83,8 @@ export class Proposals {
   }
 
   /**
-   * Removes the oldest proposal, if a quorum has it on disk (BROADCAST-54). Only connected followers count, because a follower
-   * that reconnects may have to truncate it.
+   * Removes and returns the oldest proposal if a quorum has it on disk (BROADCAST-54). Only connected followers count,
+   * because a follower that reconnects may have to remove the proposal from its log.
    */
   takeCommitted(followers: readonly LearnerHandler[]): Transaction | undefined {
     const zxid = this.outstanding.peek()?.header.zxid

@@ -1,8 +1,9 @@
 /**
- * How a leader brings a learner up to date: DIFF, TRUNC or SNAP (BROADCAST-31 to 35).
+ * This file decides whether a leader brings a learner up to date with DIFF, TRUNC or SNAP (BROADCAST-31 to 35).
  *
- * `peerZxid` is the learner's last zxid. `min` and `max` bound the committed log, the leader's newest transactions in memory.
- * SNAP is always correct, so it is the fallback whenever the log can't show where the two histories agree.
+ * `peerZxid` is the learner's last zxid. `min` and `max` are the first and last zxid of the committed log, which holds the
+ * leader's newest transactions in memory. SNAP is always correct, so it is the fallback whenever the log can't show where the
+ * two histories agree.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -12,8 +13,8 @@ import { counterOf, epochOf, follows } from '../tree/zxid.js'
 /** Synchronous access to the log on disk, for learners that are behind the committed log. */
 export interface OlderLog {
   /**
-   * Committed transactions: from the last one at or before a zxid up to the last one before another. None if the log
-   * doesn't reach so far back, or reading would take too long.
+   * Returns the committed transactions from the last one at or before `zxid`, up to the last one before `before`. It returns
+   * an empty list if the log doesn't reach that far back, or if reading would take too long.
    */
   logFrom?(zxid: Zxid, before: Zxid): readonly Transaction[]
 }
@@ -27,7 +28,10 @@ interface LeaderHistory {
   readonly host: OlderLog & { fitsPacket?(transaction: Transaction): boolean }
 }
 
-/** `SNAP`: the tree, up to `upTo`. Else DIFF or TRUNC with `zxid`, then committed transactions that bring the learner to `upTo`. */
+/**
+ * How to synchronize a learner. SNAP sends the tree as of `upTo`. DIFF and TRUNC are sent with `zxid`, and are followed by
+ * the committed transactions that bring the learner up to `upTo`.
+ */
 export type Choice = { readonly type: 'SNAP'; readonly upTo: Zxid } | LogChoice
 
 export interface LogChoice {
@@ -40,7 +44,7 @@ export interface LogChoice {
 /** Chooses how to synchronize a learner whose last zxid is `peerZxid`. */
 export function choose(leader: LeaderHistory, peerZxid: Zxid): Choice {
   const choice = chooseByZxid(leader, peerZxid)
-  // BROADCAST-34: a log that was written under other limits may have a transaction that no learner would read.
+  // BROADCAST-34: a transaction that was logged under other size limits may be too large for a packet, and then needs SNAP.
   const fits =
     choice.type === 'SNAP' || choice.transactions.every((each) => leader.host.fitsPacket?.(each) !== false)
   return fits ? choice : { type: 'SNAP', upTo: leader.lastProcessed }
@@ -59,11 +63,14 @@ function chooseByZxid(leader: LeaderHistory, peerZxid: Zxid): Choice {
     return { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
   const log = committedLog.toArray()
   if (peerZxid >= min && peerZxid <= max) return fromLog(log, peerZxid, max) ?? snap // BROADCAST-33
-  // BROADCAST-34: for a learner before `min`, a DIFF from memory alone could skip transactions. The log on disk must fill that gap.
+  // BROADCAST-34: if the learner is behind `min`, memory may lack transactions that it needs, so read the log on disk too.
   return (peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap
 }
 
-/** Extends the committed log backwards by the log on disk; undefined if that doesn't reach the learner's zxid. */
+/**
+ * Tries to synchronize a learner from the log on disk, followed by the committed log. Returns undefined if the two together
+ * don't reach back to the learner's zxid.
+ */
 function fromDisk(
   { host }: LeaderHistory,
   log: readonly Transaction[],
@@ -75,11 +82,14 @@ function fromDisk(
   const older = host.logFrom?.(peerZxid, first.header.zxid) ?? []
   const [from, last] = [older[0]?.header.zxid, older.at(-1)?.header.zxid]
   if (from === undefined || last === undefined || from > peerZxid) return undefined
-  // Transactions that this server received by SNAP are in no log. A DIFF across that gap would omit them.
+  // Transactions that this server received by SNAP are in no log, so the two logs may have a gap that a DIFF would skip.
   return follows(first.header.zxid, last) ? fromLog([...older, ...log], peerZxid, max) : undefined
 }
 
-/** The transactions that the learner lacks, after DIFF or after TRUNC to the last common zxid; undefined if it needs SNAP. */
+/**
+ * Chooses DIFF, or TRUNC to the last zxid that both servers have, followed by the transactions that the learner lacks.
+ * Returns undefined if the learner needs SNAP.
+ */
 function fromLog(log: readonly Transaction[], peerZxid: Zxid, max: Zxid): Choice | undefined {
   const firstMissingIndex = log.findIndex(({ header }) => header.zxid > peerZxid)
   const transactions = firstMissingIndex === -1 ? [] : log.slice(firstMissingIndex)
@@ -90,7 +100,8 @@ function fromLog(log: readonly Transaction[], peerZxid: Zxid, max: Zxid): Choice
   if (before === peerZxid || counterOf(peerZxid) === 0n)
     return { type: 'DIFF', zxid: max, transactions, upTo }
   const next = transactions[0]?.header.zxid
-  // Across epochs, the learner may never have had `before`. TRUNC would then leave it with another history than the leader's.
+  // If the epochs differ, the learner may never have had the transaction `before`. Its history would then still differ from
+  // the leader's after TRUNC.
   if (before === undefined || next === undefined || epochOf(next) !== epochOf(peerZxid)) return undefined
   return { type: 'TRUNC', zxid: before, transactions, upTo }
 }

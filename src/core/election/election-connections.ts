@@ -1,11 +1,12 @@
 /**
- * The connections between election ports: each pair of servers keeps the one that the larger sid has opened (ELECTION-70).
- * Resends notifications that may be lost (ELECTION-75, ELECTION-76).
+ * This class manages the connections between election ports. Each pair of servers keeps only the connection that the server
+ * with the larger sid has opened (ELECTION-70). Notifications that may have been lost are sent again (ELECTION-75,
+ * ELECTION-76).
  *
- * A connection starts with an initial message, which has the sender's sid and addresses. A server with the smaller sid sends
- * only that message, which asks the other server to connect back. Apache's counterpart is `QuorumCnxManager`.
+ * A connection starts with an initial message, which contains the sender's sid and addresses. A server with the smaller sid
+ * sends only that message, which asks the other server to connect back. Apache's counterpart is `QuorumCnxManager`.
  *
- * A `Link` is a socket, and an `ElectionPeer` the state for one other server.
+ * A `Link` is a socket, and an `ElectionPeer` holds the state for one other server.
  */
 import { connectFirst } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -31,8 +32,8 @@ import { ElectionPeer } from './election-peer.js'
 import { seenFrom, without, withConfiguredNames } from './known-addresses.js'
 
 /**
- * The possible first bytes of an initial message. It starts with an ordinary sid, the largest sid, or a negative version
- * (ELECTION-71).
+ * The values that the first byte of an initial message can have. That message starts with an ordinary sid, the largest
+ * possible sid, or a negative protocol version (ELECTION-71).
  */
 const initialBytes = [0, 0x7f, 0xff]
 
@@ -60,7 +61,10 @@ interface ConnectionsOptions {
 export class ElectionConnections {
   private readonly peers = new Map<bigint, ElectionPeer>()
   private ports: readonly PeerPort[] = []
-  /** The open links that other servers have initiated. `unused` has the links of either direction that carry no votes. */
+  /**
+   * `accepted` holds the open links that other servers have initiated. `unused` holds the links that carry no votes,
+   * whichever side opened them.
+   */
   private readonly accepted = new Set<Link>()
   private readonly unused = new UnusedLinks()
   private isClosed = false
@@ -129,7 +133,7 @@ export class ElectionConnections {
     if (peer.link === undefined) this.dial(to)
   }
 
-  /** BROADCAST-87: the last notifications are out of date, so no new connection repeats them. */
+  /** BROADCAST-87: forgets the last notifications because they are out of date, so that a new connection doesn't repeat them. */
   retract(): void {
     for (const peer of this.peers.values()) peer.retract()
   }
@@ -162,7 +166,10 @@ export class ElectionConnections {
       else link.close()
   }
 
-  /** ELECTION-39: reconnects to each given server that has been silent for `timeout` milliseconds. Its connection may be half-open. */
+  /**
+   * ELECTION-39: reconnects to each of the given servers that has been silent for `timeout` milliseconds, because the
+   * connection to it may be half-open.
+   */
   reconnectSilent(sids: Iterable<bigint>, now: number, timeout: number): void {
     for (const sid of sids) {
       const peer = this.peers.get(sid)
@@ -182,10 +189,10 @@ export class ElectionConnections {
   /**
    * Opens a connection, and sends the initial message.
    *
-   * Calls for one peer can overlap, because `connectBack` doesn't wait for a running one. They share the object
-   * `peer.attempt`, which counts them, and the last to finish clears it. `peer.use` and `peer.disconnect` clear it too. A
-   * call that finds its object gone is stale. It closes its socket without an initial message, which would make the peer
-   * drop the link in use.
+   * Calls for one peer can overlap, because `connectBack` doesn't wait for a running call. The calls share the object
+   * `peer.attempt`, which counts them, and the last call to finish clears it. `peer.use` and `peer.disconnect` clear it too.
+   * A call that finds the object cleared or replaced is stale. It closes its socket without sending an initial message,
+   * because that message would make the peer drop the link that is in use.
    */
   private async connect(to: bigint, peer: ElectionPeer): Promise<void> {
     const { sid, network, connectTimeout } = this.options
@@ -308,26 +315,27 @@ export class ElectionConnections {
     return from
   }
 
-  /** ELECTION-70: connects to a server with a smaller sid, and drops the connections from before. */
+  /** ELECTION-70: connects back to a server with a smaller sid, and drops the earlier connections to that server. */
   private connectBack(to: bigint, peer: ElectionPeer, link: Link): void {
     link.close()
-    // Nothing has arrived on the current link yet. If both servers dialed at once, the request has crossed that link, and
-    // replacing it would drop a good connection. So the link survives the first request, but not a second.
+    // Nothing has arrived on the current link yet. If both servers dialed at once, the peer sent this request before it saw
+    // that link, and replacing the link would drop a good connection. So the link survives the first request to connect back,
+    // but not a second one.
     if (peer.isFresh) {
       peer.isFresh = false
       return peer.repeat() // if the connection is dead, this write closes it
     }
-    // An earlier attempt continues: with slow handshakes none would succeed otherwise.
+    // An earlier attempt to connect is left running, because otherwise none would succeed when handshakes are slow.
     if (peer.link !== undefined) peer.disconnect()
     void this.connect(to, peer)
   }
 
   /**
-   * Handles the end of the link in use. The last notification may be lost (ELECTION-76) or its receiver gone (ELECTION-49),
-   * so this server reconnects, once for each notification.
+   * Handles the end of the link that was in use. The last notification may have been lost (ELECTION-76), or its receiver may
+   * be gone (ELECTION-49), so this server reconnects. It does so at most once for each notification.
    *
    * If this server has the larger sid, it dials at once. Otherwise the peer is probably dialing already, and a request to
-   * connect back could end its new connection (ELECTION-70). So this server waits for the next `tick`.
+   * connect back could end the peer's new connection (ELECTION-70). In that case this server waits for the next `tick`.
    */
   private reconnect(to: bigint, peer: ElectionPeer): void {
     peer.link = undefined
@@ -340,7 +348,10 @@ export class ElectionConnections {
     this.forgetUnknown(to, peer)
   }
 
-  /** Forgets a server that is not in the configuration: anybody can claim any sid. */
+  /**
+   * Forgets a disconnected server that is not in the configuration. Anybody can claim any sid, so such entries must not pile
+   * up.
+   */
   private forgetUnknown(sid: bigint, peer: ElectionPeer): void {
     const isUsed = peer.link !== undefined || peer.attempt !== undefined || this.known.has(sid)
     // The peer may have been forgotten already, and have connected again.
@@ -390,8 +401,9 @@ interface PeerAddresses {
 const announcedTimeout = 500
 
 /**
- * Connects to another server's election port, which has configured and announced addresses.
- * ELECTION-71: announced addresses come first. They may be unreachable from here. @param timeout milliseconds; 0: the system's
+ * Connects to another server's election port. ELECTION-71: the addresses that the server has announced are tried first. They
+ * may be unreachable from here, so its configured addresses are the fallback.
+ * @param timeout in milliseconds; 0 uses the operating system's timeout
  */
 export async function reachPeer(
   network: PeerNetwork,
@@ -411,7 +423,10 @@ export async function reachPeer(
   return connectFirst(network, configured, timeout, listen)
 }
 
-/** Connections that carry no votes: they wait for an initial message, or for the other side to close them (ELECTION-79). */
+/**
+ * Tracks the connections that carry no votes, because they are waiting for an initial message, or for the other side to close
+ * them (ELECTION-79).
+ */
 class UnusedLinks {
   /** The time since which each link is unused, in milliseconds; undefined until the next tick. */
   private readonly since = new Map<Link, number | undefined>()

@@ -16,7 +16,7 @@ export type ElectionEvent =
   | { readonly type: 'NOTIFICATION'; readonly heard: PeerNotification }
   /** No notification has arrived for a while (ELECTION-35). */
   | { readonly type: 'RESEND' }
-  /** A quorum agrees, and the wait for a better vote is over (ELECTION-46), or no better vote can arrive (ELECTION-49). */
+  /** A quorum agrees, and either the wait for a better vote is over (ELECTION-46), or no better vote can arrive (ELECTION-49). */
   | { readonly type: 'SETTLE' }
   /** The leader's epoch is established (ELECTION-58). */
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: bigint }

@@ -1,31 +1,38 @@
 /**
- * The state of the election connection to one other server. Only the newest notification is buffered, because it supersedes all
- * earlier ones.
+ * This class holds the state of the election connection to one other server. Only the newest notification is buffered,
+ * because it supersedes all earlier ones.
  *
- * `election-connections.ts` dials, and maintains the public fields. Two servers keep only the connection that the larger
- * sid has opened. The smaller one dials only to send its initial message, which is a request to connect back.
+ * `election-connections.ts` opens the connections and maintains the public fields. Two servers keep only the connection that
+ * the server with the larger sid has opened. The other server connects only to send its initial message, which is a request
+ * to connect back.
  */
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
 export class ElectionPeer {
   link: Link | undefined
-  /** Counts the running attempts to connect. They share this object, and give up when they find it cleared or replaced. */
+  /**
+   * Counts the attempts to connect that are in progress. They share this object, and stop if they find it cleared or
+   * replaced.
+   */
   attempt: { count: number } | undefined
   /** The addresses in the peer's initial message. Its configuration may be newer than this server's (ELECTION-71). */
   announced: readonly PeerAddress[] = []
   /** Whether the last attempt to connect failed, so that the next success is logged. */
   isLost = false
   /**
-   * Whether a closed connection is reopened at once. That happens once for each notification, or two servers could reconnect
-   * for ever.
+   * Whether the connection is reopened if it closes. That is allowed only once for each notification, because otherwise two
+   * servers could keep reconnecting forever.
    */
   mayReconnect = false
   /**
-   * Whether nothing has arrived on this connection yet. The peer's request to connect back may be older than such a connection,
-   * so the first request doesn't replace it.
+   * Whether nothing has arrived on this connection yet. The peer may have asked this server to connect back before it saw
+   * such a connection, so the first such request doesn't replace the connection.
    */
   isFresh = false
-  /** Whether the peer, which has the larger sid, should reconnect. If it hasn't by the next tick, this server asks it to. */
+  /**
+   * Whether this server is waiting for the peer, which has the larger sid, to reconnect. If the peer hasn't done so by the
+   * next tick, this server asks it to.
+   */
   isAwaited = false
   /** When the peer's silence began, in milliseconds. A message or a new connection clears it, and the next tick sets it. */
   silentSince: number | undefined
@@ -52,7 +59,10 @@ export class ElectionPeer {
     this.flush()
   }
 
-  /** Switches to a new connection. Pending attempts are abandoned, because their initial message would make the peer close it. */
+  /**
+   * Switches to a new connection. Other attempts to connect are abandoned, because their initial message would make the peer
+   * close this connection.
+   */
   use(link: Link): void {
     this.attempt = undefined
     this.link?.close()

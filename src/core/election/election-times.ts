@@ -1,6 +1,6 @@
 /**
- * The two timers of an election: the wait for a better vote once a quorum agrees (ELECTION-44), and the exponential backoff for
- * resending the vote (ELECTION-35). The caller sets `now`.
+ * This class holds the two timers of an election. One is the wait for a better vote once a quorum agrees (ELECTION-44), and
+ * the other is the exponential backoff for resending the vote (ELECTION-35). The caller sets `now`.
  */
 
 /** ELECTION-44: the wait for a better vote. */

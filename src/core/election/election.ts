@@ -1,9 +1,11 @@
 /**
- * Fast leader election of one server, without I/O (ELECTION-11 to ELECTION-64). `step` handles one input, and returns effects
- * for the caller to execute. `election-machine.ts` has the states, and `voting.ts` the guards and actions.
+ * This class runs fast leader election for one server, without I/O (ELECTION-11 to ELECTION-64). `step` handles one input,
+ * and returns effects for the caller to execute. `election-machine.ts` defines the states, and `voting.ts` the guards and
+ * actions.
  *
- * A looking server is `collecting` until a quorum shares its vote, and then `settling`: it waits briefly for a better vote.
- * `counting` and `decided` are passed within one step. The compiled machine represents each state as a number.
+ * A server that looks for a leader is `collecting` until a quorum shares its vote. It is then `settling`, which means that it
+ * waits briefly for a better vote. The machine passes through `counting` and `decided` without stopping. The compiled machine
+ * represents each state as a number.
  */
 import { compile } from '../machine/compile.js'
 import type { Notification } from '../wire/peer/notification.js'
@@ -52,7 +54,7 @@ export class Election {
     return this.voting.round
   }
 
-  /** The ensemble's configuration has changed. Notifications have its text, and its servers count from the next step on. */
+  /** Switches to a new configuration. From the next input on, notifications carry its text, and its voters are counted. */
   update(options: ElectionOptions): void {
     this.voting.options = options
   }
@@ -135,8 +137,8 @@ export class Election {
   }
 
   /**
-   * ELECTION-49: skips the wait for a better vote if each voter has voted or was just found unreachable. An older failure to
-   * connect doesn't count, because that server may be back.
+   * ELECTION-49: skips the wait for a better vote if every voter has either voted or has just been found unreachable. An
+   * older failure to connect doesn't count, because that server may be running again.
    */
   private settleEarly(): void {
     const { options, voted } = this.voting
@@ -151,8 +153,8 @@ export class Election {
   }
 
   /**
-   * Handles a voter that turns to another candidate after this server has won, and before its epoch is established. If the
-   * remaining supporters are no quorum, DESERTED tells the server to stop leading. Otherwise it would wait `initLimit`
+   * Handles a voter that switches to another candidate after this server has won, but before its epoch is established. If the
+   * remaining supporters are not a quorum, DESERTED tells the server to stop leading. Otherwise it would wait `initLimit`
    * ticks for followers that never connect.
    */
   private loseSupporter(sid: bigint): void {

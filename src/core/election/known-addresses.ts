@@ -15,18 +15,22 @@ export function without(
 const localHostPattern = /^(0\.0\.0\.0|127\..*|localhost|::1?|(0:){7}[01])$/i
 
 /**
- * Translates an announced loopback address to the machine from which the server has connected. `peer` is the socket's
- * remote `address:port`, perhaps with the prefix of an IPv4-mapped address.
+ * Replaces an announced loopback address by the address from which the server has connected. `peer` is the socket's remote
+ * `address:port`, which may have the prefix of an IPv4-mapped address.
  */
 export function seenFrom({ peer }: Link, { host, port }: PeerAddress): PeerAddress {
   const [, from] = /^(?:::ffff:)?(.+):\d+$/i.exec(peer) ?? []
   if (from === undefined || host === null || !localHostPattern.test(host)) return { host, port }
-  // On one machine, each loopback address can have another server, and all of them connect from 127.0.0.1.
+  // Keep the announced address if both servers are on one machine. Each may listen on its own loopback address, although all
+  // of them connect from 127.0.0.1.
   if (host.startsWith('127.') && from.startsWith('127.')) return { host, port }
   return { host: from, port, names: [host, from] }
 }
 
-/** Gives each address of a `server.N` line all host names of that line. The last name is preferred, as in Apache. */
+/**
+ * Lets each address of a `server.N` line authenticate under any host name of that line. The last name is preferred, as in
+ * Apache.
+ */
 export function withSharedNames(line: readonly PeerAddress[]): readonly PeerAddress[] {
   const names = [...new Set(line.flatMap(({ host }) => host ?? []))].reverse()
   return line.map((address) => ({ ...address, names }))
@@ -34,7 +38,10 @@ export function withSharedNames(line: readonly PeerAddress[]): readonly PeerAddr
 
 const ipLiteralPattern = /^[\d.]+$|:/
 
-/** Adds a server's configured names to its announced address. They come first, unless it has announced a real host name. */
+/**
+ * Adds a server's configured host names to the address that it has announced. The configured names are preferred, unless the
+ * server has announced a host name rather than an IP or loopback address.
+ */
 export function withConfiguredNames(configured: readonly PeerAddress[], announced: PeerAddress): PeerAddress {
   const known = configured.flatMap(namesOf)
   const listed = namesOf(announced)

@@ -1,4 +1,7 @@
-/** Drops notifications that repeat the last one (ELECTION-63): two servers that answer each other would never stop. */
+/**
+ * Drops a notification that repeats the one just sent (ELECTION-63). Otherwise two servers could keep answering each other
+ * forever.
+ */
 import type { SentNotification } from './election-steps.js'
 
 /** Milliseconds in which a notification is not repeated. */

@@ -1,9 +1,10 @@
 /**
- * The votes that a server has received: which servers support a vote (ELECTION-41 to ELECTION-55).
+ * This class stores the votes that a server has received, and finds the servers that support a vote (ELECTION-41 to
+ * ELECTION-55).
  *
- * A "claim" is a notification from a server that is already FOLLOWING or LEADING. It is counted within its round, and also
- * "outside" of rounds, so that a restarted server can join a running ensemble. Apache calls the two maps `recvset` and
- * `outofelection`.
+ * A "claim" is a notification from a server that is already FOLLOWING or LEADING. A claim is counted among the votes of its
+ * round. It is also counted in a second map that ignores rounds ("outside"), so that a restarted server can join a running
+ * ensemble. Apache calls the two maps `recvset` and `outofelection`.
  */
 import type { PeerState } from '../wire/peer/notification.js'
 import type { PeerNotification } from './election-event.js'
@@ -44,8 +45,9 @@ export class Tally {
   }
 
   /**
-   * ELECTION-52: the servers that support a claim in its round, its sender among them. A looking server must have exactly
-   * the same vote. For the others the same leader is enough, because their epochs may have changed since.
+   * ELECTION-52: returns the servers of this round that support the leader in a claim, including the claim's sender. A
+   * looking server must have exactly the same vote. A server that follows or leads only needs the same leader, because the
+   * epoch in its vote may have changed since the election.
    */
   supportersInRound(claim: PeerNotification): Set<bigint> {
     return sendersOf(this.received, claim, ({ state, vote }) =>
@@ -53,7 +55,7 @@ export class Tally {
     )
   }
 
-  /** ELECTION-54: the servers that support a claim in any round, its sender among them. */
+  /** ELECTION-54: returns the servers of any round that support the leader in a claim, including the claim's sender. */
   supportersOutside(claim: PeerNotification): Set<bigint> {
     const { leader, peerEpoch } = claim.vote
     return sendersOf(
@@ -64,8 +66,8 @@ export class Tally {
   }
 
   /**
-   * ELECTION-53: whether the leader in a claim of this round has announced that it leads. Otherwise stale votes could elect a
-   * crashed leader again and again.
+   * ELECTION-53: whether the leader in a claim has itself announced, in this round, that it leads. Without this check, stale
+   * votes could elect a crashed leader again and again.
    */
   hasLeaderInRound(claim: PeerNotification): boolean {
     return hasLeader(this.received, claim)
@@ -82,7 +84,7 @@ export function isSettled(state: PeerState): boolean {
   return state === 'FOLLOWING' || state === 'LEADING'
 }
 
-/** The senders whose last notification counts, where the claim replaces its sender's earlier one. */
+/** Returns the senders whose last notification satisfies `counts`. The claim is treated as its sender's last notification. */
 function sendersOf(
   votes: Votes,
   claim: PeerNotification,

@@ -12,16 +12,16 @@ export interface Vote extends History {
   readonly leader: bigint
 }
 
-/** Less than every sid, zxid and epoch: in an observer's first vote all three are this (ELECTION-21). */
+/** A value that is less than every sid, zxid and epoch. An observer's first vote uses it for all three fields (ELECTION-21). */
 export const nobody = -(1n << 63n)
 
 /** The zxid of a server that may have lost data (ELECTION-22). */
 export const unknownZxid = -1n
 
 /**
- * Compares votes by peer epoch, then zxid, then sid (ELECTION-13). So the winner has the latest history of a quorum, which
- * contains every committed write. The epoch comes first, because a longer log of an earlier epoch may end in proposals that
- * were discarded since.
+ * Compares votes by peer epoch, then zxid, then sid (ELECTION-13). The winner therefore has the latest history in its quorum,
+ * and that history contains every committed write. The epoch comes first, because a longer log from an earlier epoch may end
+ * in proposals that a later leader has discarded.
  */
 export function isGreater(vote: Vote, than: Vote): boolean {
   if (vote.peerEpoch !== than.peerEpoch) return vote.peerEpoch > than.peerEpoch

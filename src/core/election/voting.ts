@@ -1,11 +1,12 @@
 /**
- * The variables of one server's election, and the guards and actions of `election-machine.ts`.
+ * This class holds the variables of one server's election, and the guards and actions of `election-machine.ts`.
  *
- * `heard` is the notification being handled. The "proposal" is this server's current vote. Once a quorum shares it, the server
- * waits briefly for a better vote, and then "settles" on it. A "joining" server has no vote in the active configuration.
+ * `heard` is the notification being handled. The "proposal" is this server's current vote. Once a quorum shares that vote,
+ * the server waits briefly for a better one, and then "settles", which makes the vote final. A "joining" server has no vote
+ * in the active configuration.
  *
- * `tally` holds two sets of votes: those of this round, and those from "outside" the election, of servers that follow or
- * lead already (`isSettled`). Apache calls them `recvset` and `outofelection`.
+ * `tally` holds two sets of votes. One is for this round. The other is for votes from "outside" the election, sent by servers
+ * that already follow or lead (`isSettled`). Apache calls the two sets `recvset` and `outofelection`.
  */
 import { assert } from '../assert.js'
 import type { PeerState } from '../wire/peer/notification.js'
@@ -19,7 +20,7 @@ import { type History, isGreater, isSameVote, nobody, observersVote, unknownZxid
 type NotificationEvent = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' }>
 
 export class VoterState {
-  /** The logical clock; 0 before the first round (ELECTION-16), and so again after a crash (ELECTION-25). */
+  /** The election's logical clock. It is 0 before the first round (ELECTION-16), and is 0 again after a crash (ELECTION-25). */
   round = 0n
   /** While looking, the proposal; afterwards, the vote for the elected leader. */
   vote: Vote | undefined
@@ -59,8 +60,8 @@ export class VoterState {
   }
 
   /**
-   * ELECTION-32: a server that may have lost its data takes no part. It could complete a quorum in which nobody has a committed
-   * write.
+   * ELECTION-32: whether a notification is ignored. A server that may have lost its data takes no part in a round, because it
+   * could complete a quorum in which every server lacks some committed write.
    */
   isIgnored({ heard }: NotificationEvent): boolean {
     const { state, vote } = heard
@@ -69,7 +70,10 @@ export class VoterState {
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
-  /** ELECTION-34: whether to switch to the sender's round. A joining server without a candidate adopts an earlier one too. */
+  /**
+   * ELECTION-34: whether to switch to the sender's round. That round must be later than this server's, except that a joining
+   * server which still votes for nobody also adopts an earlier round.
+   */
   isOfLaterRound({ heard: { state, round } }: NotificationEvent): boolean {
     return state === 'LOOKING' && (round > this.round || (round < this.round && this.joinsAnyRound))
   }
@@ -84,14 +88,14 @@ export class VoterState {
     return this.isLagging(event) && !this.isFromNonVoter(event)
   }
 
-  /** ELECTION-44: a vote that isn't better, of any round and state, changes nothing during the wait. */
+  /** ELECTION-44: during the final wait, a vote that isn't better is dropped, whatever its round and its sender's state. */
   isNothingBetter(event: NotificationEvent): boolean {
     return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
   }
 
   /**
-   * ELECTION-52: whether a quorum of this round supports the sender's leader, which is known to lead. If that leader is
-   * this server, it confirms that itself. Any other must have announced LEADING.
+   * ELECTION-52: whether a quorum of this round supports the sender's leader, and that leader is known to lead. If the leader
+   * is this server, it can confirm that itself. Any other leader must have sent a notification with the state LEADING.
    */
   isDecidedInRound({ heard }: NotificationEvent): boolean {
     if (!isSettled(heard.state) || heard.round !== this.round) return false
@@ -174,7 +178,10 @@ export class VoterState {
     this.tally.record(heard)
   }
 
-  /** ELECTION-34: drops the votes of the earlier round, and takes the better of the received and its own first vote. */
+  /**
+   * ELECTION-34: joins the sender's round, and drops the votes of the old round. The server then proposes either the received
+   * vote or its own first vote, whichever is better.
+   */
   joinRound({ heard }: NotificationEvent): void {
     const first = this.initialVote(this.history)
     this.round = heard.round
@@ -196,7 +203,10 @@ export class VoterState {
     this.send(heard.from, this.notification('LEADING', this.vote!))
   }
 
-  /** ELECTION-36: a reconfiguration can give a learner a vote, or take it away, after the election. */
+  /**
+   * ELECTION-36: the reported state depends on the current configuration, because a reconfiguration can turn a follower into
+   * an observer, or the reverse, after the election.
+   */
   answerAsLearner({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification(this.isVoter() ? 'FOLLOWING' : 'OBSERVING', this.vote!))
   }
@@ -243,7 +253,10 @@ export class VoterState {
     this.endRound()
   }
 
-  /** ELECTION-58: puts the leader's new epoch into the vote, so that a joining server gets matching answers from all. */
+  /**
+   * ELECTION-58: puts the leader's new epoch into the vote, so that a server that joins later receives the same vote from
+   * every member of the ensemble.
+   */
   updateEpoch({ peerEpoch }: { readonly peerEpoch: bigint }): void {
     this.vote = { ...this.vote!, peerEpoch }
   }
@@ -261,9 +274,9 @@ export class VoterState {
   }
 
   /**
-   * ELECTION-27: whether this server adopts even an earlier round. A joining server begins with a vote for `nobody`. The
-   * others ignore that vote, and so never move up to its round. If it rejected their votes as stale too, neither side would
-   * count the other.
+   * ELECTION-27: whether this server adopts a sender's round even if that round is earlier. A joining server begins with a
+   * vote for `nobody`. The other servers ignore that vote, so they never move up to its round. If it also rejected their
+   * votes as stale, neither side would count the other's votes.
    */
   private get joinsAnyRound(): boolean {
     return this.options.isJoining && this.vote!.leader === nobody
@@ -296,7 +309,10 @@ export class VoterState {
     return this.isBetter(heard.vote, this.vote!)
   }
 
-  /** ELECTION-13, ELECTION-14, ELECTION-26: the order of votes. Between equal histories, a voter of the active configuration wins. */
+  /**
+   * ELECTION-13, ELECTION-14, ELECTION-26: whether one vote beats another. If their histories are equal, a candidate that
+   * votes in the active configuration beats one that doesn't.
+   */
   private isBetter(vote: Vote, than: Vote): boolean {
     const { options } = this
     if (!options.canLead(vote.leader)) return false
@@ -306,8 +322,8 @@ export class VoterState {
   }
 
   /**
-   * ELECTION-53: whether this server accepts that others follow it, which it does only in its own round. Undefined if the vote
-   * is for another server.
+   * ELECTION-53: if a vote is for this server, returns whether this server accepts the leadership, which it does only if the
+   * vote is from its current round. Returns undefined if the vote is for another server.
    */
   private confirmsOwnLeadership({ vote, round }: PeerNotification): boolean | undefined {
     return vote.leader === this.options.sid ? round === this.round : undefined

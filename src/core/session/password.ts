@@ -1,6 +1,6 @@
 /**
- * Derives a session's password from its id, as Apache does, so that every server can verify it (SESSION-14). It is no secret
- * (SESSION-15).
+ * Derives a session's password from its id, as Apache does, so that every server can verify it (SESSION-14). Anybody who
+ * knows the id can therefore compute the password (SESSION-15).
  */
 import type { Bytes, SessionId } from '../../../spec/vocabulary/index.js'
 

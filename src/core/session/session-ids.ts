@@ -1,8 +1,9 @@
 /**
- * Generates session ids (SESSION-11, SESSION-12, SESSION-13). An id has one byte of sid, five bytes of the start time in
- * milliseconds, and two bytes that start at 0. Ids count up from there.
+ * Generates session ids (SESSION-11, SESSION-12, SESSION-13). The first id consists of one byte for the server's sid, five
+ * bytes for the start time in milliseconds, and two zero bytes. Later ids count up from there.
  *
- * A server keeps one generator through all its roles. A new one could repeat ids if the clock was set back.
+ * A server keeps the same generator when its role changes, because a new generator could repeat ids if the clock was set
+ * back.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 
@@ -10,7 +11,10 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 const containerOwner = -(1n << 63n)
 /** The bits below the server's number. */
 const counterMask = (1n << 56n) - 1n
-/** How far `continueAfter` skips. Each millisecond has 65,536 ids, so this is more than a server uses between two starts. */
+/**
+ * How many milliseconds' worth of ids `continueAfter` skips. Each millisecond has 65,536 ids, so this skips more ids than a
+ * server uses between two starts.
+ */
 const skipMs = 1000n
 
 export class SessionIds {
@@ -36,8 +40,9 @@ export class SessionIds {
   }
 
   /**
-   * Skips past an existing id that this generator would otherwise repeat. Such an id is from an earlier run, before the disk
-   * was lost and the clock set back. That run may have issued further ids, hence the margin.
+   * Skips past an existing id that this generator would otherwise issue again. Such an id comes from an earlier run of this
+   * server, whose disk has since been lost and whose clock has been set back. That run may have issued further ids, so the
+   * generator skips an extra `skipMs`.
    */
   continueAfter(id: SessionId): void {
     if (!this.isOwn(id) || (id & counterMask) < (this.next & counterMask)) return

@@ -1,9 +1,11 @@
 /**
  * Tracks sessions and their expiry (SESSION-30 to SESSION-33). Expiry times are rounded up to a tick, and sessions with the
- * same time share a bucket. So most touches move nothing. The server's README follows an expiry through the code.
+ * same expiry time share a bucket. Most requests ("touches") therefore leave their session in its bucket. The server's README
+ * traces an expiry through the code.
  *
- * `step` runs a session's state machine, which calls back `reschedule`, `unschedule` and `report`. Those take no arguments:
- * they read `current` and `nextDue`, and `report` appends to `expired`. Local sessions are in a second tracker, `local`.
+ * `step` runs a session's state machine, which calls `reschedule`, `unschedule` and `report`. Those methods take no
+ * arguments. Instead they read `current` and `nextDue`, and `report` appends to `expired`. Local sessions are kept in a
+ * second tracker, `local`.
  */
 import { assert } from '../assert.js'
 import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
@@ -29,7 +31,7 @@ interface Session {
   readonly id: SessionId
   /** The timeout at its creation, for snapshots; undefined until the creation is committed. */
   createdTimeout: number | undefined
-  /** The timeout by which `due` was set. A client can ask for another one when it reconnects. */
+  /** The timeout from which `due` was computed. A client can ask for a different timeout when it reconnects. */
   timeout: number
   /** The end of the tick in which it expires. */
   due: number
@@ -43,15 +45,18 @@ interface Session {
 export class SessionTracker implements LifeContext {
   private readonly sessions = new Map<SessionId, Session>()
   private readonly buckets = new Map<number, Set<Session>>()
-  /** The session that takes a step, and its next expiry time, for the machine's actions. */
+  /** The session that the machine is handling, and its next expiry time. The machine's actions read these fields. */
   private current!: Session
   private nextDue = 0
   private expired: SessionId[] = []
-  /** Active sessions with their timeouts since the last report; undefined on a server that doesn't report them. */
+  /**
+   * The sessions that were active since the last report to the leader, with their timeouts. It is undefined on a server that
+   * sends no such reports.
+   */
   private touched: Map<SessionId, number> | undefined
   /**
-   * SESSION-56: a leader hears of a learner's active clients only through the reports in that learner's PINGs. This map has
-   * the sids of the learners whose reports are delayed, each with the time up to which their clients' activity is known.
+   * SESSION-56: a leader learns that a learner's clients are active only from the reports in that learner's PINGs. For each
+   * learner whose reports are delayed, this maps its sid to the time up to which its clients' activity is known.
    */
   delayedReports: ReadonlyMap<bigint, number> = new Map()
 
@@ -87,7 +92,10 @@ export class SessionTracker implements LifeContext {
     return true
   }
 
-  /** Registers a session whose id was issued earlier: by a learner, or for a local session. {@link add} follows at the commit. */
+  /**
+   * Registers a session whose id already exists, because a learner issued it or the session began as a local one. Call
+   * {@link add} when its creation is committed.
+   */
   admit(id: SessionId, timeout: number, now: number): void {
     if (!this.sessions.has(id)) this.step(this.register(id, timeout, now), ADMIT)
   }
@@ -136,8 +144,9 @@ export class SessionTracker implements LifeContext {
   }
 
   /**
-   * SESSION-51: the {@link ErrorCode} for a request that arrives via a server. Only the session's owner may pass, or a write
-   * that was delayed on the previous server could follow the client's later writes.
+   * SESSION-51: returns the {@link ErrorCode} for a request that arrives through the server `viaSid`. Only the server that
+   * owns the session may send its requests. Otherwise a write that was delayed on the previous server could be applied after
+   * the client's later writes.
    */
   check(id: SessionId, viaSid: bigint): number {
     const session = this.sessions.get(id)
@@ -163,8 +172,8 @@ export class SessionTracker implements LifeContext {
   }
 
   /**
-   * BROADCAST-59: the sessions that were active since the last call, with their timeouts, for the leader. The first call
-   * switches the recording on.
+   * BROADCAST-59: returns the sessions that were active since the last call, with their timeouts, so that they can be
+   * reported to the leader. Activity is only recorded from the first call on.
    */
   takeTouched(): ReadonlyMap<SessionId, number> {
     const touched = this.touched ?? new Map<SessionId, number>()
@@ -178,7 +187,7 @@ export class SessionTracker implements LifeContext {
     if (session !== undefined) this.step(session, CLOSE)
   }
 
-  /** The sessions that have expired. Each is returned once, and is closing from then on. */
+  /** Returns the sessions that have expired, and marks them as closing. Each session is returned only once. */
   overdue(now: number): SessionId[] {
     this.expired = []
     const unreported: Session[] = []
@@ -187,7 +196,8 @@ export class SessionTracker implements LifeContext {
       this.buckets.delete(due)
       for (const session of bucket) {
         assert(session.due === due, 'SESSION-83', 'a touched session has left its earlier deadline')
-        // If the owner's report is delayed, the client may have been active there in time. The next call checks again.
+        // If the report of the session's server is delayed, the client may have been active there before the deadline. So the
+        // session is kept, and the next call checks it again.
         const reportedUpTo = this.delayedReports.get(session.owner ?? noOwner) ?? now
         if (due > reportedUpTo) {
           unreported.push(session)
@@ -243,8 +253,9 @@ export class SessionTracker implements LifeContext {
   }
 
   /**
-   * SESSION-95: whether a session that isn't global passes as a local one. This server can look up its own local sessions.
-   * It has to trust the server `viaSid` about any other, which may belong to an observer behind that server.
+   * SESSION-95: whether a session that isn't global is accepted as a local session. This server can look up its own local
+   * sessions. For any other session it has to trust the server `viaSid`, because the session may belong to an observer that
+   * is connected through that server.
    */
   private isLocal(id: SessionId, viaSid: bigint): boolean {
     if (this.local === undefined) return false
@@ -285,7 +296,10 @@ export class SessionTracker implements LifeContext {
   }
 }
 
-/** Whether a client can use a session: it exists, or its client has it already (SESSION-98), and it isn't closing. */
+/**
+ * Whether a client can use a session. The session must not be closing, and either its creation is committed, or its client
+ * was already using it before that commit (SESSION-98).
+ */
 function isAlive({ state }: Session): boolean {
   return state === attachedOrDetached || state === openingOrBecomingGlobal
 }

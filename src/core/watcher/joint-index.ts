@@ -1,9 +1,9 @@
 /**
- * A read-only union of several multimaps, for the statistics of watches (`wchs`, `wchc`, `wchp`). A pair of key and value
- * counts once, even if several watch tables have it.
+ * This class is a read-only union of several multimaps, used for the watch statistics (`wchs`, `wchc`, `wchp`). A pair of key
+ * and value counts once, even if several watch tables contain it.
  *
- * Merging large tables would block the server (WIRE-85). So the largest one is used as it is, and only the others are searched
- * for extra keys and values.
+ * Merging large tables would block the server (WIRE-85). So the largest table is used as it is, and only the others are
+ * searched for extra keys and values.
  */
 import { countOf, hasValue, type SmallSet, valuesOf } from './small-set.js'
 
@@ -30,8 +30,8 @@ export class JointIndex<Key, Value extends string | number> {
   }
 
   /**
-   * Visits each key with the number of its values.
-   * @param isWanted an optimization: keys whose count it rejects may be skipped
+   * Calls `visit` for each key, with the number of its values.
+   * @param isWanted an optimization: a key may be skipped if this returns false for its number of values
    */
   eachCount(
     visit: (key: Key, count: number) => void,
@@ -39,7 +39,7 @@ export class JointIndex<Key, Value extends string | number> {
   ): void {
     const { largest, others, shared, extra } = this.split()
     const isShared = (key: Key): boolean => others.some((index) => index.has(key))
-    // A key that only the largest index has needs no merging. The second loop merges the values of all other keys.
+    // A key that appears only in the largest index needs no merging. The second loop merges the values of all other keys.
     for (const [key, values] of largest) {
       const count = countOf(values)
       if (isWanted(count) && !isShared(key)) visit(key, count)
@@ -68,7 +68,7 @@ export class JointIndex<Key, Value extends string | number> {
     return sets.length < 2 ? sets : sets.sort((a, b) => countOf(b) - countOf(a))
   }
 
-  /** Divides the keys of the smaller indexes into `shared` ones, which the largest index has too, and `extra` ones. */
+  /** Divides the keys of the smaller indexes into `shared` keys, which the largest index also contains, and `extra` keys. */
   private split() {
     const sorted = this.indexes.toSorted((a, b) => b.size - a.size)
     const largest = sorted[0]!

@@ -1,8 +1,9 @@
 /**
- * A table of "lasting" watches, which stay after they fire: the persistent ones, or the recursive ones.
+ * This class is a table of "lasting" watches, which stay after they fire. It holds either persistent or recursive watches.
  *
  * Apache 3.8 stores such a watch twice, as a data watch and as a child watch, and `removeWatches` can remove either "half"
- * alone (WATCHER-54). To behave alike, this table keeps whole watches apart from those with one half left.
+ * alone (WATCHER-54). To behave the same way, this class stores intact watches separately from watches that have only one
+ * half left.
  */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { PathTable, type Watcher } from './path-table.js'

@@ -1,8 +1,9 @@
 /**
- * One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode.
+ * This class is one table of watches that all have the same mode. It stores the watchers of each path, and the paths of each
+ * watcher.
  *
- * Each change of a watch is a step of the watch's state machine, which calls back `enter`, `leave` and `hit`. No state is
- * stored for a watch: it follows from being in the table.
+ * Every change to a watch goes through the watch's state machine, which calls `enter`, `leave` and `hit`. The machine's state
+ * isn't stored for each watch, because it follows from whether the watch is in the table.
  */
 import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
@@ -23,15 +24,18 @@ const setting = {
 const REMOVE: WatchEvent = { type: 'REMOVE' }
 
 export class PathTable implements WatchContext {
-  /** A `SmallSet` is undefined if empty, the bare value if it has one, and a collection otherwise. */
+  /** A `SmallSet` is undefined if it is empty, the value itself if there is only one, and a collection otherwise. */
   readonly watchers = new TextMap<SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
-  /** The number of watched paths of each length. The search for recursive watches skips ancestors of other lengths. */
+  /**
+   * Counts the watched paths of each length. The search for recursive watches uses this to skip an ancestor if no watched
+   * path has that ancestor's length.
+   */
   private readonly lengths = new Map<number, number>()
   /** The machine's state for every watch in this table. It depends only on the mode, and is known after the first `set`. */
   private presentState = absent
   private readonly setting: WatchEvent
-  /** The watch that takes a step, and the watchers to notify, for the machine's actions. */
+  /** The machine's actions use these fields: the path and watcher of the current watch, and the watchers to notify. */
   private path = ''
   private watcher: Watcher = 0
   private found: Set<Watcher> | undefined

@@ -1,12 +1,12 @@
 /**
- * A set that saves memory while it is small: a single value, then an array, then a Set.
+ * A set that saves memory while it is small. It is stored as a single value, then as an array, and finally as a Set.
  *
- * `TextSet` is a Set that stays fast with very long strings. An update can change the form, so callers must store its
- * result.
+ * `TextSet` is a Set that stays fast with very long strings. An update can change the representation, so callers must store
+ * the result of each update.
  */
 import { TextSet } from '../../base/collections/text-map.js'
 
-/** Some values, each once; undefined when there are none. Not for values that are arrays or Sets. */
+/** A set of distinct values, or undefined if it is empty. The values themselves must not be arrays or Sets. */
 export type SmallSet<T extends string | number> = T | T[] | TextSet<T> | undefined
 
 /** The maximum size of the array form, which is searched linearly. */
@@ -44,8 +44,8 @@ export function hasValue<T extends string | number>(set: SmallSet<T>, value: T):
 }
 
 /**
- * The equal string that is in the set already, if it is found cheaply; otherwise the value itself. It lets watchers of the
- * same path share one copy of that string.
+ * Returns the set's own copy of a string if that copy is cheap to find, and otherwise the given value. This lets watchers of
+ * the same path share one copy of the string.
  */
 export function intern<T extends string | number>(set: SmallSet<T>, value: T): T {
   if (set instanceof TextSet) return value

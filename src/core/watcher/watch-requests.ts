@@ -1,8 +1,9 @@
 /**
  * Executes the requests that set, check and remove watches, and `setWatches`, which restores them after a reconnection.
  *
- * With `findsAnyWatch`, the server is "lenient" like Apache 3.8, for the watcher types of that release (children, data,
- * any). A persistent or recursive watch then has a data "half" and a child "half", which count as watches of those types.
+ * With `findsAnyWatch`, the server is "lenient": it behaves like Apache 3.8 for the watcher types that 3.8 knows (children,
+ * data, any). A persistent or recursive watch then consists of a data "half" and a child "half", which count as a data watch
+ * and a child watch.
  */
 import {
   AddWatchMode,
@@ -17,7 +18,7 @@ import {
 import type { Watcher } from './path-table.js'
 import type { Table, WatchTable } from './watchers-by-path.js'
 
-/** The part of the tree that `setWatches` reads: the zxids of each znode's last change of data and of children. */
+/** The part of the tree that `setWatches` reads, which is the zxids at which a znode's data and its children last changed. */
 interface WatchedTree {
   get(path: string): { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
 }
@@ -70,11 +71,11 @@ export class WatchRequests {
   }
 
   /**
-   * WATCHER-60, WATCHER-65, WATCHER-83, SERVICE-43: sets a reconnected client's watches again, or sends the events that it has
+   * WATCHER-60, WATCHER-65, WATCHER-83, SERVICE-43: restores a reconnected client's watches, or sends the events that it has
    * missed.
    *
-   * `relativeZxid` is the last zxid that the client has seen. A later change fires the watch at once. Otherwise the client
-   * would keep waiting for a change that has already happened.
+   * `relativeZxid` is the last zxid that the client has seen. If a znode has changed since then, its watch fires at once.
+   * Otherwise the client would keep waiting for a change that has already happened.
    */
   setWatches(
     request: WatchesToSet & {
@@ -116,8 +117,8 @@ const tableByMode = new Map<number, Table>([
 const lasting: readonly Table[] = ['persistent', 'recursive']
 
 /**
- * The half that a watcher type names. It doesn't matter for `any`, whose tables include all persistent and recursive
- * watches.
+ * Returns the half of a persistent or recursive watch that a watcher type refers to. For `any` the result doesn't matter,
+ * because that type already matches all persistent and recursive watches.
  */
 const halfOf = (type: number) => (type === WatcherType.data ? 'data' : 'child')
 

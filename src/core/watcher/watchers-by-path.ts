@@ -1,12 +1,14 @@
 /**
- * The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of
- * `spec/watcher`.
+ * This class stores the watches of all connections in four tables, indexed by path (WATCHER-10, WATCHER-11, WATCHER-13,
+ * WATCHER-14). It implements the rules of `spec/watcher`.
  *
- * A watcher is a connection. Data and child watches are one-shot. Persistent and recursive watches are "lasting": they stay
- * after they fire. A lasting watch has a data "half" and a child "half", which clients of Apache 3.8 can remove separately.
+ * A watcher is a connection. Data and child watches are one-shot. Persistent and recursive watches are "lasting", which means
+ * that they stay after they fire. A lasting watch has a data "half" and a child "half", which clients of Apache 3.8 can
+ * remove separately.
  *
- * A change fires watches in two calls. `fireOneShot` removes watches, so it runs with the change. `fireLasting` only reads,
- * so the caller may postpone it. Both return undefined for no watchers, which saves allocating a set.
+ * Firing the watches for a change takes two calls. `fireOneShot` removes watches, so it must run when the change is applied.
+ * `fireLasting` only reads the tables, so the caller may postpone it. Both return undefined if there are no watchers, which
+ * saves allocating a set.
  */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { JointIndex } from './joint-index.js'
@@ -30,7 +32,7 @@ export class WatchTable {
     recursive: new LastingTable('recursive'),
   }
   private readonly lasting = [this.tables.persistent, this.tables.recursive]
-  /** Apache's statistics count these as one table, in which a watcher has a path once. */
+  /** Apache's statistics treat these tables as one, so a pair of watcher and path counts only once. */
   private readonly ofData = [this.tables.data, ...this.lasting.flatMap(({ withHalf }) => withHalf.data)]
   private readonly ofChildren = [this.tables.child, ...this.tables.persistent.withHalf.child]
 
@@ -74,7 +76,7 @@ export class WatchTable {
   }
 
   /**
-   * WATCHER-35: the watchers to notify of a change, each once, and no others (SERVICE-47), in no particular order
+   * WATCHER-35: returns exactly the watchers to notify of a change (SERVICE-47). Each appears once, in no particular order
    * (WATCHER-38). Permissions are not checked here.
    * @param oneShot the result of {@link fireOneShot}. The watchers with lasting watches are added to this set
    */
@@ -88,7 +90,7 @@ export class WatchTable {
     return hit
   }
 
-  /** Counts the persistent and recursive watches that a change fires: those of one watcher, or all. */
+  /** Counts the persistent and recursive watches that a change fires. If `watcher` is given, only its watches are counted. */
   countLasting(type: EventType, path: string, watcher?: Watcher): number {
     const { persistent, recursive } = this.tables
     if (persistent.isEmpty && recursive.isEmpty) return 0
@@ -104,8 +106,8 @@ export class WatchTable {
   }
 
   /**
-   * Visits each table and path at which a lasting watch could fire: the changed path, and its ancestors for recursive
-   * watches.
+   * Visits each table and path at which a lasting watch could fire. That is the changed path itself and, for recursive
+   * watches, also its ancestors.
    */
   private eachLasting(
     type: EventType,
@@ -121,7 +123,7 @@ export class WatchTable {
       // WATCHER-34
       visit(recursive, path, CHANGED)
       if (path !== '/') visit(recursive, '/', CHANGED_BELOW)
-      // Looking up every ancestor would cost the square of the path's length.
+      // Check the length first, because looking up every ancestor would take time quadratic in the path's length.
       for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
         if (recursive.hasPathOfLength(end)) visit(recursive, path.slice(0, end), CHANGED_BELOW)
     }
@@ -136,7 +138,7 @@ export class WatchTable {
     }
   }
 
-  /** All watches, as Apache's `watch_count` counts: a persistent one twice. */
+  /** The number of all watches. As in Apache's `watch_count`, a persistent watch counts twice. */
   get total(): number {
     return totalIn(this.ofData) + totalIn(this.ofChildren)
   }
@@ -149,8 +151,8 @@ export class WatchTable {
     watchersByPath(this.ofData).eachCount((path, count) => {
       if (!isWanted(count)) return
       found.push([path, count])
-      // To avoid sorting all paths, cut the list back to the best `max` whenever it doubles. Later paths must beat its
-      // last.
+      // To avoid sorting all paths, cut the list back to the best `max` entries whenever it reaches twice that size. After
+      // that, a path is only added if it has more watchers than the last of those entries.
       if (found.length < 2 * max) return
       found = found.sort((a, b) => b[1] - a[1]).slice(0, max)
       min = found.at(-1)![1]

@@ -142,7 +142,7 @@ export class Leader extends HostedRole<LeaderEffect> {
     this.loop.run(() => this.leader.tick(now))
   }
 
-  /** ENSEMBLE-61: takes no more writes, and stops leading once the outstanding ones are committed. */
+  /** Stops accepting writes, and steps down once the outstanding writes are committed (ENSEMBLE-61). */
   retire(why: string): void {
     this.loop.run(() => this.leader.retire(why))
   }
