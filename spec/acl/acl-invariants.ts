@@ -1,4 +1,4 @@
-/** Contracts of the machine `acl`: what its decisions guarantee, whatever its guards are. */
+/** These invariants state what the decisions of the machine `acl` must guarantee, however its guards are written. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import { isEqual } from '../notation/is-equal.js'
 import type { AclContext, AclEvent } from './acl-machine.js'

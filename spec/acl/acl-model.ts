@@ -1,6 +1,6 @@
 /**
- * Access control as pure functions (ACL-10 to ACL-61). `decide` asks `acl-machine.ts` for each decision: `JUDGE` checks a
- * permission, `GIVE` validates a new ACL, and `PROVE` authenticates.
+ * This file provides access control as pure functions (ACL-10 to ACL-61). They pass each decision to `decide` in
+ * `acl-machine.ts`, where `JUDGE` checks a permission, `GIVE` validates a new ACL, and `PROVE` authenticates.
  */
 import { ErrorCode, type Acl, type AskedAcl, type Bytes, type Id } from '../vocabulary/index.js'
 import { decide, usersOf } from './acl-machine.js'
@@ -8,7 +8,7 @@ import { type AclSettings, digestOf, userSchemesOf } from './identities.js'
 
 export * from './identities.js'
 
-/** Whether one of the identities has one of the permissions. `perms`: bits of `Perms`. */
+/** Whether the ACL grants any of the permissions to any of the identities. `perms` is a mask of `Perms` bits. */
 export function permits(
   acl: readonly Acl[],
   perms: number,
@@ -45,7 +45,7 @@ export function fixup(
   }
 }
 
-/** The identities of a connection after an auth request; undefined when it proves nothing (ACL-30 to ACL-35). */
+/** Returns the identities of a connection after an auth request, or undefined if the request fails (ACL-30 to ACL-35). */
 export function authenticate(
   scheme: string,
   auth: Bytes | null,
@@ -59,7 +59,10 @@ export function authenticate(
   return scheme === 'digest' ? adding(proved, { scheme, id: digestOf(auth!) }) : proved
 }
 
-/** An ACL as clients without ADMIN see it (ACL-51). Digests are masked, or a reader could guess passwords offline. */
+/**
+ * Returns an ACL as clients without ADMIN see it (ACL-51). Digests are masked, because otherwise a reader could use them to
+ * guess passwords offline.
+ */
 export function masked(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id }) =>
     id.scheme === 'digest'

@@ -15,7 +15,7 @@ export function isInBlock(address: string, block: string): boolean {
   return bits !== undefined && found?.length === bits.length && bits.startsWith(found.prefix)
 }
 
-/** `length` is the number of bits of a whole address, 32 or 128. Without `/`, the prefix is the whole address. */
+/** Parses a block. `length` is the number of bits in an address, 32 or 128. Without a `/`, the prefix is the entire address. */
 function parseBlock(text: string): { readonly length: number; readonly prefix: string } | undefined {
   const slash = text.indexOf('/')
   const bits = parseAddress(slash === -1 ? text : text.slice(0, slash))

@@ -1,8 +1,9 @@
 /**
- * The syntax of distinguished names, which `x509` entries have (ACL-47): `CN=ann,O=Example`.
+ * This file defines the syntax of distinguished names such as `CN=ann,O=Example`, which are the ids of `x509` entries
+ * (ACL-47).
  *
- * A name is a list of `type=value` parts, and may be empty. A type is a keyword or a numeric OID. A value is quoted text,
- * `#` with hexadecimal bytes, or plain text. Each constant is the regular expression of one of these parts.
+ * A name is a list of `type=value` parts, and may be empty. A type is a keyword or a numeric OID. A value is quoted text, `#`
+ * followed by hexadecimal bytes, or plain text. Each constant below is the regular expression for one of these pieces.
  */
 
 const names =

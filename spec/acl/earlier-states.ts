@@ -8,7 +8,10 @@ export const earlierPermissionStates = {
   checkingEntries: 'thirdCheck',
 } as const
 
-/** Lets a lookup by name or id find these states. The aliases are not enumerable, so diagrams and the checker don't see them. */
+/**
+ * Makes the deprecated state names work in lookups by name or id. The aliases are not enumerable, so diagrams and the checker
+ * don't see them.
+ */
 export function aliasEarlierStates(machine: AnyStateMachine): AnyStateMachine {
   for (const [today, earlier] of Object.entries(earlierPermissionStates)) {
     if (!(today in machine.states)) continue

@@ -1,4 +1,7 @@
-/** Identities and their schemes: which identities an ACL entry matches, which ids are valid, and the digest of a password. */
+/**
+ * This file defines which identities an ACL entry matches, which ids are valid in each scheme, and how a password's digest is
+ * computed.
+ */
 import type { AskedAcl, Bytes, Id } from '../vocabulary/index.js'
 import { isBlock, isInBlock } from './addresses.js'
 import { isDistinguishedName } from './distinguished-name.js'
@@ -13,11 +16,14 @@ export interface AclSettings {
   readonly takesIpv6?: boolean
   /** From Apache's 3.8.4 and 3.9.2 on: `exists` needs READ (TREE-72). */
   readonly existsNeedsRead?: boolean
-  /** The schemes whose ids are users, and that this server offers: `digest` unless it is disabled, `sasl` if it is configured, `x509` if clients can connect by TLS. */
+  /**
+   * The schemes that this server offers for authenticating users. They are `digest` unless it is disabled, `sasl` if it is
+   * configured, and `x509` if clients can connect over TLS.
+   */
   readonly userSchemes?: readonly string[]
   /** `letAnySaslUserDoX`: an entry with this id is for every `sasl` identity (ACL-24). */
   readonly anySaslUser?: string
-  /** `ensembleAuthName`, if the scheme `ensemble` is offered; empty for any name (ACL-34). */
+  /** The names in `ensembleAuthName`, if the server offers the scheme `ensemble`. An empty list accepts any name (ACL-34). */
   readonly ensembleNames?: readonly string[]
 }
 

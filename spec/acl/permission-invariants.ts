@@ -1,4 +1,7 @@
-/** The invariant of the machine `permission`: its result for each request, whatever its states and guards are. */
+/**
+ * This invariant states the result that the machine `permission` must reach for each request, however its states and guards
+ * are written.
+ */
 import type { Invariant } from '../notation/invariant.js'
 import { type Covers, Perms, type Request } from '../vocabulary/index.js'
 import type { AclContext } from './acl-machine.js'
@@ -24,7 +27,7 @@ const needs = [
 ] as const
 true satisfies Covers<(typeof needs)[number][0][number], DecidedOperation>
 
-/** ACL-50: requests, the permissions of which they need one, and the ACL that must grant it. */
+/** ACL-50: each row lists some requests, the permissions of which they need at least one, and the ACL that must grant it. */
 export const neededPermissions: readonly (readonly [readonly Request['op'][], number, 'znode' | 'parent'])[] =
   needs
 

@@ -1,6 +1,7 @@
 /**
- * The deadlines of leaders and learners. The machines allow a timeout at any moment, and these functions define when it is due.
- * Time is counted in half ticks, the interval of a leader's PINGs. A paused process counts none.
+ * This file defines the deadlines of leaders and learners. The machines allow a timeout at any moment, and these functions
+ * say when a timeout is due. Time is counted in half ticks, because a leader sends a PING every half tick. Time doesn't
+ * advance for a process while it is paused.
  */
 import { isQuorum } from './ensemble-quorums.js'
 import { isForwarded, type LeaderContext, learnerOf } from './leader-context.js'
@@ -35,7 +36,10 @@ const exceeds = (halfTicks: number, ticks: number): boolean => halfTicks > 2 * t
 
 // The learner
 
-/** BROADCAST-60: the leader's silence after another half tick. A learner that waits for its disk reads no packets. */
+/**
+ * BROADCAST-60: returns how long the leader has been silent after another half tick. The count restarts while the learner
+ * waits for its disk, because it reads no packets during that time.
+ */
 export const countSilence = (silence: number, waitsForDisk: boolean): number =>
   waitsForDisk ? 0 : silence + 1
 
@@ -60,7 +64,7 @@ export function forgetLearner(timers: LeaderTimers, sid: Sid): LeaderTimers {
   return { ...timers, heardAt: new Map([...timers.heardAt].filter(([other]) => other !== sid)) }
 }
 
-/** BROADCAST-62: each phase of the leader, and each stage of a learner, gets the full time. */
+/** BROADCAST-62: restarts a timeout when the leader enters a new phase, or a learner enters a new stage. */
 export function restartTimers(timers: LeaderTimers, before: LeaderState, after: LeaderState): LeaderTimers {
   let next = phaseOf(before) === phaseOf(after) ? timers : { ...timers, phaseBegan: timers.now }
   for (const { sid, stage } of after.context.learners)
@@ -84,7 +88,10 @@ export function learnersToDrop(
   })
 }
 
-/** BROADCAST-62c, RECONFIGURATION-35a, RECONFIGURATION-35b. Silent learners are dropped first. */
+/**
+ * Whether the leader must step down, because a phase has timed out or a quorum is lost (BROADCAST-62c, RECONFIGURATION-35a,
+ * RECONFIGURATION-35b). Silent learners must be dropped before this check.
+ */
 export function mustStopLeading(
   timers: LeaderTimers,
   { value, context }: LeaderState,
@@ -96,7 +103,11 @@ export function mustStopLeading(
   return !isQuorum(context.ensemble, able) || lacksEarlierQuorum(context, able)
 }
 
-/** RECONFIGURATION-35c. @param ticks how long this leader chooses to wait for a silent voter of the previous configuration */
+/**
+ * Whether the leader should step down, because silent voters of the previous configuration block its writes
+ * (RECONFIGURATION-35c).
+ * @param ticks how long this leader chooses to wait for such a voter
+ */
 export function shouldStopLeading(timers: LeaderTimers, context: LeaderContext, ticks: number): boolean {
   const responsive = ableToAcknowledge(context).filter(
     (sid) => sid === context.sid || !isSilentFor(ticks, timers, sid),
@@ -104,7 +115,7 @@ export function shouldStopLeading(timers: LeaderTimers, context: LeaderContext, 
   return lacksEarlierQuorum(context, responsive) && isQuorum(context.ensemble, responsive)
 }
 
-/** ANSWERS-21: a `sync` that the leader takes now is answered when this zxid is committed. */
+/** ANSWERS-21: returns the zxid that must be committed before the leader answers a `sync` that it receives now. */
 export const awaitedBySync = ({ lastProposed }: LeaderContext): Zxid => lastProposed
 
 const phaseOf = ({ value }: LeaderState) => value.split('.')[0]

@@ -1,11 +1,14 @@
 /**
- * Types of the broadcast: transactions, a server's disk and memory, and the packets between a leader and its learners. All of
- * it is plain immutable data.
+ * This file defines the types of the broadcast: transactions, a server's disk and memory, and the packets between a leader
+ * and its learners. They are all plain immutable data.
  */
 import type { Decision, Member, QuorumSystem } from '../quorum/quorum.js'
 import type { Sid, Zxid } from './zxid.js'
 
-/** A write that a leader has proposed. The spec has no payloads: `request`, the number of the client's request, stands for one. */
+/**
+ * A write that a leader has proposed. The spec doesn't model a write's content, and identifies it by `request`, the number of
+ * the client's request.
+ */
 export interface Txn {
   readonly zxid: Zxid
   readonly request: number
@@ -60,17 +63,20 @@ export interface Ensemble extends Members {
   readonly version?: Zxid
   /** A configuration that is proposed and not active yet (BROADCAST-100). Null and absent both mean none. */
   readonly pending?: Configuration | null
-  /** RECONFIGURATION-54: false on a server that lacks the key in an ensemble that uses `reconfig`. */
+  /** RECONFIGURATION-54: false if the ensemble uses `reconfig`, but this server's settings don't enable it. */
   readonly reconfigEnabled?: boolean
-  /** RECONFIGURATION-52: the reconfigs up to this zxid don't count, because a list of `zoo.cfg` has replaced them. */
+  /** RECONFIGURATION-52: the reconfigs up to this zxid are ignored, because a server list in `zoo.cfg` has replaced them. */
   readonly overridden?: Zxid
   /** Other quorums than majorities, if a variant (a user's change of the protocol) defines them. */
   readonly quorums?: Readonly<Record<Decision, QuorumSystem>>
-  /** Every learner is sent a snapshot (`forceSnapSync`), which would hardly ever happen within small bounds. */
+  /** Sends every learner a snapshot (`forceSnapSync`). Without this option, a small model would hardly ever send one. */
   readonly forceSnapSync: boolean
   /** How many transactions the committed log keeps (`commitLogCount`). */
   readonly committedLogLimit: number
-  /** The zxid counter at which an epoch is used up: 0xffffffff, or less so that a model can reach it (BROADCAST-51). */
+  /**
+   * The zxid counter at which an epoch runs out of zxids (BROADCAST-51). It is 0xffffffff in a real server, and a model can
+   * lower it so that the limit can be reached.
+   */
   readonly counterLimit: number
 }
 
@@ -90,11 +96,14 @@ export interface Store {
 export interface Send {
   readonly to: Sid
   readonly packet: Packet
-  /** The same step closes the connection, so the network may lose this packet (ENSEMBLE-51). */
+  /** Set if the sender closes the connection right after this packet, so that the network may lose the packet (ENSEMBLE-51). */
   readonly isLast?: true
 }
 
-/** A fact that a step records for the invariants only, like a history variable in TLA+. No server reads it. */
+/**
+ * A fact that an action records only so that the invariants can check it, like a history variable in TLA+. No server reads
+ * it.
+ */
 export type Note =
   /** A leader is established: its history is now the service's. */
   | {
@@ -105,7 +114,10 @@ export type Note =
     }
   | { readonly type: 'proposed'; readonly epoch: number; readonly txn: Txn }
   | { readonly type: 'committed'; readonly txn: Txn }
-  /** A leader has activated a configuration. If it has no vote there, it hands over to one of the `successors`. */
+  /**
+   * A leader has activated a configuration. If it isn't a voter in that configuration, it hands over to one of the
+   * `successors`.
+   */
   | {
       readonly type: 'activated'
       readonly before: Configuration
@@ -113,7 +125,7 @@ export type Note =
       readonly successors: readonly Sid[]
     }
 
-/** The effects of a step on other servers. Emptied before each step. */
+/** The effects that handling one event has on other servers. The lists are emptied before each event. */
 export interface Effects {
   readonly sends: readonly Send[]
   /** Closed connections. */

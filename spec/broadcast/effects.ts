@@ -12,7 +12,10 @@ export function send<C extends Effects>(context: C, to: Sid, packet: Packet): C 
   return { ...context, sends: [...context.sends, { to, packet }] }
 }
 
-/** The context with one more closed connection. Earlier packets arrive before its end, or are lost with it (ENSEMBLE-51). */
+/**
+ * Records that a connection is closed. Packets that were sent earlier either arrive before the connection ends, or are lost
+ * with it (ENSEMBLE-51).
+ */
 export function close<C extends Effects>(context: C, peer: Sid): C {
   return { ...context, sends: markLast(context.sends, [peer]), closes: [...context.closes, peer] }
 }
@@ -24,7 +27,7 @@ export const followedBy = (first: Effects, next: Effects): Effects => ({
   notes: [...first.notes, ...next.notes],
 })
 
-/** Flags the packets whose connection the same step closes, because the network may lose them. */
+/** Flags the packets whose connection is closed while the same event is handled, because the network may lose them. */
 function markLast(sends: readonly Send[], closed: readonly Sid[]): readonly Send[] {
   if (!sends.some(({ to }) => closed.includes(to))) return sends
   return sends.map((sent) => (closed.includes(sent.to) ? { ...sent, isLast: true } : sent))

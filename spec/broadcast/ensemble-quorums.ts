@@ -1,8 +1,8 @@
 /**
- * The quorums of each configuration: majorities of the participants, or of their groups. Leaders, elections, invariants and
- * goals all use these functions, so a change of the quorums affects all of them.
- * A `Decision` is the purpose of a quorum: accepting an `epoch`, or committing a `write`. Both have the same quorums, unless a
- * variant (a user's change of the protocol) defines others.
+ * This file defines the quorums of each configuration, which are majorities of the participants or of their groups. Leaders,
+ * elections, invariants and the checker's goals all use these functions, so changing the quorums affects all of them. A
+ * `Decision` says what a quorum is for: accepting an `epoch`, or committing a `write`. Both decisions use the same quorums,
+ * unless a variant (a user's change of the protocol) defines different ones.
  */
 import {
   type Decision,
@@ -17,13 +17,15 @@ import {
 import type { Ensemble, Voters } from './broadcast-types.js'
 import type { Sid } from './zxid.js'
 
-/** Whether the participants among some servers are a quorum (QUORUM-12, QUORUM-21), by default one for writes. */
+/**
+ * Whether the participants among the given servers are a quorum (QUORUM-12, QUORUM-21). By default, it checks the quorum that
+ * a write needs.
+ */
 export function isQuorum(ensemble: Ensemble, sids: readonly Sid[], decision: Decision = 'write'): boolean {
   const { pending } = ensemble
   return (
     isQuorumIn(quorumsOf(ensemble, decision), sids) &&
-    // QUORUM-30: quorums of the old and the new configuration need not intersect, so either alone could decide against the
-    // other.
+    // QUORUM-30: both configurations must agree, because a quorum of the old one need not overlap a quorum of the new one.
     (pending === undefined || pending === null || isQuorumIn(quorumsOf(pending, decision), sids))
   )
 }
@@ -41,7 +43,10 @@ export function quorumsOf(
   return groups === undefined ? majority(participants) : hierarchical(groups)
 }
 
-/** Turns a variant's predicates into quorum systems, which list the smallest quorums. A missing predicate means a majority. */
+/**
+ * Converts a variant's quorum predicates into quorum systems, which list the smallest quorums. If the variant omits a
+ * predicate, a majority is used.
+ */
 export function quorumsBy(
   { epoch, write, mayLead }: QuorumRules,
   participants: readonly Sid[],

@@ -1,9 +1,10 @@
 /**
- * The variables (xstate's context) and events of `leader-machine.ts`, and pure helpers that update its learners. "Members" are
- * a configuration.
+ * This file defines the variables (xstate's context) and events of `leader-machine.ts`, and pure helpers that update the
+ * leader's learners. "Members" means a configuration of the ensemble.
  *
- * A learner's `stage` runs through `informed`, `offered` (the epoch), perhaps `waiting`, `synchronizing`, `newLeader`,
- * `acked` and `uptodate`. `send` does no I/O: it appends a packet to the context's `sends`.
+ * A learner's `stage` goes through `informed`, `offered` (it was sent the new epoch), perhaps `waiting`, then
+ * `synchronizing`, `newLeader`, `acked` and `uptodate`. `send` does no I/O, and only appends a packet to the context's
+ * `sends`.
  */
 import { noEffects, send } from './effects.js'
 import type {
@@ -27,13 +28,19 @@ export interface Learner {
   readonly stage: Stage
   /** The learner connected with OBSERVERINFO (BROADCAST-29). */
   readonly observes?: true
-  /** Its last zxid, from ACKEPOCH until the leader has chosen how to synchronize it. */
+  /**
+   * The learner's last zxid, as reported in ACKEPOCH. It is only kept until the leader has chosen how to synchronize the
+   * learner.
+   */
   readonly lastZxid: Zxid
   /** During synchronization by a snapshot: the database at its start. */
   readonly snapshot: Snapshot | null
   /** During synchronization: the packets to send. Later proposals and commits are appended. */
   readonly queue: readonly LeaderPacket[]
-  /** The version of the learner's active configuration when it connected; 0 after NEWLEADER, which is its last use. */
+  /**
+   * The version of the learner's active configuration when it connected. It is reset to 0 once NEWLEADER is sent, because it
+   * isn't needed after that.
+   */
   readonly configVersion?: Zxid
   /** The version of the configuration in the learner's NEWLEADER. The learner activates that configuration at UPTODATE. */
   readonly sentVersion?: Zxid
@@ -45,7 +52,7 @@ export interface Learner {
 export interface Outstanding {
   readonly txn: Txn
   readonly acks: readonly Sid[]
-  /** The old configuration's voters, if a reconfig was pending at the proposal. It needs their quorum too. */
+  /** The old configuration's voters, if a reconfig was pending when this was proposed. The proposal needs their quorum too. */
   readonly earlier?: Voters
 }
 
@@ -79,8 +86,9 @@ export type LeaderEvent =
   /** A client asks for other members. */
   | { readonly type: 'RECONFIG'; readonly request: number; readonly members: Members }
   /**
-   * The packets for a learner are ready. `fuzzy`: the requests of transactions that were applied while its snapshot was taken,
-   * and that the snapshot caught. `holds`: uncommitted proposals wait for UPTODATE.
+   * The packets for a learner are ready to send. `fuzzy` lists the request numbers of the transactions that were applied
+   * while the learner's snapshot was being taken, and that ended up in it. If `holds` is set, uncommitted proposals are held
+   * back until UPTODATE.
    */
   | {
       readonly type: 'SYNCHRONIZED'
@@ -123,7 +131,7 @@ export const learnerOf = ({ learners }: LeaderContext, sid: Sid): Learner | unde
 export const isParticipant = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
   ensemble.participants.includes(sid)
 
-/** Whether a learner connected as an observer. All others get proposals, even if they are no participants (BROADCAST-68). */
+/** Whether a learner connected as an observer. Every other learner gets proposals, even if it isn't a voter (BROADCAST-68). */
 export const isObserving = (leader: LeaderContext, sid: Sid): boolean =>
   learnerOf(leader, sid)?.observes === true
 
@@ -159,8 +167,9 @@ export function advance(
 }
 
 /**
- * Adds a server to a set that counts towards a quorum, if it votes in the active, the pending or the `earlier` configuration. A
- * learner that connected as an observer counts only while the pending configuration promotes it (RECONFIGURATION-47).
+ * Adds a server to a set that counts toward a quorum, provided that the server votes in the active, the pending or the
+ * `earlier` configuration. A learner that connected as an observer counts only while the pending configuration makes it a
+ * voter (RECONFIGURATION-47).
  */
 export function joined(
   leader: LeaderContext,
@@ -179,7 +188,10 @@ export function joined(
 export const isForwarded = ({ stage }: Learner): boolean =>
   stage === 'synchronizing' || stage === 'newLeader' || stage === 'acked' || stage === 'uptodate'
 
-/** Sends a packet to some learners. For a learner that is synchronizing or held, the packet joins its `queue` instead. */
+/**
+ * Sends a packet to the learners that match `isRecipient`. If a learner is being synchronized, or its packets are held back
+ * until UPTODATE, the packet is appended to its `queue` instead.
+ */
 export function forward(
   leader: LeaderContext,
   packet: LeaderPacket,

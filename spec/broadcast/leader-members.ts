@@ -1,10 +1,11 @@
 /**
- * The leader's decisions during a reconfiguration, as pure functions of its context. "Members" are a configuration. It is
- * pending from its proposal to its commit, and active afterwards.
+ * This file contains the leader's decisions during a reconfiguration, as pure functions of its context. "Members" means a
+ * configuration of the ensemble. A configuration is pending from its proposal to its commit, and active afterwards. Its
+ * version is the zxid of its proposal.
  *
- * `ensemble` is the active configuration, and `isChanging` holds while it has a `pending` one. `isQuorum` then needs a
- * quorum of both. `isVoter` looks only at the active one, and `areEnoughFor` only at the one that it is given. A
- * configuration's version is the zxid of its proposal.
+ * `ensemble` is the active configuration, and `isChanging` holds while there is also a `pending` one. During that time,
+ * `isQuorum` needs a quorum of both. `isVoter` looks only at the active configuration, and `areEnoughFor` only at the
+ * configuration that is passed to it.
  */
 import { note } from './effects.js'
 import { type LeaderContext, type Learner, learnerOf, type On, type Outstanding } from './leader-context.js'
@@ -34,31 +35,36 @@ const votersOf = ({ participants, groups }: Voters): Voters =>
   groups === undefined ? { participants } : { participants, groups }
 
 /**
- * Whether a proposal has a quorum of ACKs in every configuration that it needs. `decidingOn` leaves out a pending
- * configuration that was proposed after it.
+ * Whether a proposal has a quorum of ACKs in every configuration that it needs. `decidingOn` ignores a pending configuration
+ * that was proposed later than this proposal.
  */
 export const isAcked = ({ ensemble }: LeaderContext, { txn, acks, earlier }: Outstanding): boolean =>
   isQuorum(decidingOn(ensemble, txn.zxid), acks, 'write') &&
   (earlier === undefined || areEnoughFor(earlier, acks))
 
 /**
- * RECONFIGURATION-45: whether the leader accepts a learner even if that is ahead of it. The extra transactions of a learner
- * without an active vote were never committed, and the pending configuration may have no quorum without it.
+ * RECONFIGURATION-45: whether the leader accepts a learner even if the learner is ahead. It does so for a learner that has no
+ * vote in the active configuration. Such a learner's extra transactions were never committed, and the pending configuration
+ * may have no quorum without that learner.
  */
 export const mayBeAhead = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
   isChanging(ensemble) && !isVoter(ensemble, sid)
 
 type Info = On<'FOLLOWERINFO' | 'OBSERVERINFO'>
 
-/** BROADCAST-68: whether a learner has activated a configuration that this leader hasn't, whose quorums it might ignore. */
+/**
+ * BROADCAST-68: whether a learner has activated a newer configuration than this leader. The leader refuses such a learner,
+ * because it might otherwise ignore the newer configuration's quorums.
+ */
 export const hasNewerMembers = ({ ensemble }: LeaderContext, { configVersion = 0 }: Info): boolean =>
   configVersion > (ensemble.version ?? 0)
 
 export const isAdmitted = (leader: LeaderContext, event: Info): boolean => !hasNewerMembers(leader, event)
 
 /**
- * RECONFIGURATION-46: whether a learner that is ready for NEWLEADER has missed a reconfig, and NEWLEADER can't make up for that.
- * It can if it carries the active configuration, and if the leader is established without this learner's ACK.
+ * RECONFIGURATION-46: whether a learner that is ready for NEWLEADER has missed a reconfig, and can't learn of it from
+ * NEWLEADER. NEWLEADER is enough only if it carries the active configuration (none is pending), and the leader is already
+ * established without this learner's ACK.
  */
 export function wouldSkipMembers(leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): boolean {
   const { stage, configVersion } = learnerOf(leader, to) ?? {}
@@ -72,29 +78,33 @@ export function wouldSkipMembers(leader: LeaderContext, { to }: On<'SYNCHRONIZED
 }
 
 /**
- * BROADCAST-101: the leader's configurations as NEWLEADER announces them. It stores the version (epoch, 0) only when it is
- * established. If its discovery failed, that version could outrank the reconfigs of an earlier epoch.
+ * BROADCAST-101: returns the leader's configurations as NEWLEADER announces them, with the version (epoch, 0) in place of the
+ * initial version 0. The leader stores that version only once it is established. If it stored the version earlier and
+ * discovery then failed, that version could outrank the reconfigs of an earlier epoch.
  */
 export const withFirstVersion = ({ ensemble, epoch }: LeaderContext): Ensemble =>
   seeFirst(ensemble, makeZxid(epoch, 0))
 
-/** The version of the configuration that NEWLEADER carries, to store with the learner in place of its own. */
+/**
+ * Returns the fields to store with a learner when it is sent NEWLEADER. The version of the configuration in NEWLEADER is
+ * recorded, and the learner's own version is cleared.
+ */
 export function sentVersion(leader: LeaderContext): Pick<Learner, 'configVersion' | 'sentVersion'> {
   const sent = seenBy(withFirstVersion(leader))
   return sent === undefined ? {} : { configVersion: 0, sentVersion: sent.version }
 }
 
 /**
- * RECONFIGURATION-40: whether the configuration in a learner's NEWLEADER is active at the leader. UPTODATE waits for that.
- * Otherwise the learner would activate a configuration that may never commit.
+ * RECONFIGURATION-40: whether the leader has activated the configuration that it sent in a learner's NEWLEADER. The leader
+ * sends UPTODATE only then, because otherwise the learner would activate a configuration that may never be committed.
  */
 export const hasActiveMembers = ({ ensemble }: LeaderContext, { sentVersion = 0 }: Learner): boolean =>
   sentVersion <= (ensemble.version ?? 0)
 
 /**
- * Whether the leader accepts a reconfig (RECONFIGURATION-11). No other may be pending, because quorums cover only two
- * configurations. A quorum of the new one must be up to date, or all writes would stall. The epoch must have a zxid left
- * (BROADCAST-51). Without a `version`, reconfiguration is disabled.
+ * Whether the leader accepts a reconfig (RECONFIGURATION-11). No other reconfig may be pending, because quorums cover only
+ * two configurations at a time. A quorum of the new configuration must be up to date, or all writes would stall. The epoch
+ * must have a zxid left (BROADCAST-51). If the ensemble has no `version`, reconfiguration is disabled.
  */
 export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'>): boolean => {
   const upToDate = leader.learners
@@ -113,7 +123,10 @@ export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'
   )
 }
 
-/** RECONFIGURATION-30: the possible next leaders, if this one loses its vote: the new voters that have acknowledged the reconfig. */
+/**
+ * RECONFIGURATION-30: returns the servers that may lead next if this leader is no longer a voter. They are the voters of the
+ * new configuration that have acknowledged the reconfig.
+ */
 const successorsOf = (
   { sid }: LeaderContext,
   { participants }: Members,
@@ -136,5 +149,8 @@ export function activateMembers(
   return note(activated, { type: 'activated', before, members, successors })
 }
 
-/** RECONFIGURATION-31: a leader that a reconfig has left without a vote has named its successor, and commits nothing more. */
+/**
+ * RECONFIGURATION-31: a leader commits only while it is a voter. If a reconfig has removed its vote, it has already chosen
+ * its successor, and commits nothing more.
+ */
 export const mayCommit = ({ ensemble, sid }: LeaderContext): boolean => isVoter(ensemble, sid)

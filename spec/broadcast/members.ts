@@ -1,10 +1,11 @@
 /**
- * A server's configurations ("members"), and how they change (BROADCAST-100 to 104, RECONFIGURATION-20 to 45). It has an active
- * one. A newer one that it has "seen" proposed is pending until it is activated, like Apache's `lastSeenQuorumVerifier`.
+ * This file defines a server's configurations ("members"), and how they change (BROADCAST-100 to 104, RECONFIGURATION-20 to
+ * 45). A server always has an active configuration. When it has "seen" the proposal of a newer one, that configuration is
+ * pending until it is activated, like Apache's `lastSeenQuorumVerifier`.
  *
- * An `Ensemble` has the active configuration's fields, and the pending one in `pending`, where null and absent both mean
- * none. A version is the zxid of the reconfig: 0 for the initial configuration, and undefined if reconfiguration is
- * disabled.
+ * An `Ensemble` contains the fields of the active configuration, and stores the pending one in `pending`, which is null or
+ * missing if there is none. A configuration's version is the zxid of its reconfig. The version is 0 for the initial
+ * configuration, and undefined if reconfiguration is disabled.
  */
 import { isQuorum as isQuorumIn } from '../quorum/quorum.js'
 import { quorumsOf } from './ensemble-quorums.js'
@@ -24,7 +25,10 @@ export const willVote = (ensemble: Ensemble, sid: Sid): boolean =>
 export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
   willVote(ensemble, sid) && !isVoter(ensemble, sid)
 
-/** The reconfig that has made a version, or 0: the versions 0 and (epoch, 0) all name the first configuration (BROADCAST-101). */
+/**
+ * Returns the zxid of the reconfig that created a version, or 0 for the initial configuration. The initial configuration has
+ * the version 0 or (epoch, 0) (BROADCAST-101).
+ */
 export const reconfigOf = (version: Zxid): Zxid => (counterOf(version) === 0 ? 0 : version)
 
 /** RECONFIGURATION-46: whether a server with this active version has missed a reconfig. */
@@ -51,7 +55,10 @@ export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
 export const seenBy = (ensemble: Ensemble): Configuration | undefined =>
   ensemble.pending ?? activeOf(ensemble)
 
-/** RECONFIGURATION-54: without `reconfigEnabled`, a server adopts only the reconfigs that it hasn't overridden. */
+/**
+ * RECONFIGURATION-54: whether a server adopts a configuration. Without `reconfigEnabled`, it adopts only a configuration from
+ * a reconfig that its own server list hasn't overridden.
+ */
 export const adopts = (
   { reconfigEnabled = true, overridden = 0 }: Ensemble,
   { version }: Configuration,
@@ -62,13 +69,17 @@ export const isNewerFor = (ensemble: Ensemble, sent: Configuration): boolean =>
   sent.version > (ensemble.version ?? 0) && adopts(ensemble, sent)
 
 /**
- * Records a leader's configuration as pending, if it is newer than the active one (BROADCAST-102, RECONFIGURATION-22). It
- * replaces even a newer pending one: an earlier leader proposed that, and never committed it (RECONFIGURATION-41).
+ * Records a configuration from the leader as pending, if it is newer than the active one (BROADCAST-102, RECONFIGURATION-22).
+ * It replaces an existing pending configuration even if that one has a higher version, because an earlier leader proposed
+ * that one and never committed it (RECONFIGURATION-41).
  */
 export const see = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
   sent === undefined ? ensemble : { ...ensemble, pending: isNewerFor(ensemble, sent) ? sent : null }
 
-/** BROADCAST-101: the first leader gives the initial configuration the version (epoch, 0), so that it wins over every server's own. */
+/**
+ * BROADCAST-101: the first leader gives the initial configuration the version (epoch, 0), so that the leader's copy replaces
+ * the version 0 that every server starts with.
+ */
 export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
   const seen = seenBy(ensemble)
   return seen?.version === 0 && ensemble.reconfigEnabled !== false
@@ -77,8 +88,8 @@ export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
 }
 
 /**
- * Activates a configuration, if it is newer than the active one. A still newer one stays pending (BROADCAST-103,
- * RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77).
+ * Activates a configuration if it is newer than the active one. A pending configuration that is newer still remains pending
+ * (BROADCAST-103, RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77).
  */
 export function activate(ensemble: Ensemble, active: Configuration | undefined): Ensemble {
   const { version, pending } = ensemble
@@ -89,11 +100,17 @@ export function activate(ensemble: Ensemble, active: Configuration | undefined):
   }
 }
 
-/** ELECTION-77: activates a configuration from a notification, unless it precedes an overridden one (RECONFIGURATION-52). */
+/**
+ * ELECTION-77: activates a configuration that arrived in an election notification, unless it is older than the reconfig that
+ * this server's own list has overridden (RECONFIGURATION-52).
+ */
 export const adopt = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
   (sent?.version ?? 0) < (ensemble.overridden ?? 0) ? ensemble : activate(ensemble, sent)
 
-/** RECONFIGURATION-21: the configurations whose quorums a proposal needs. Proposals before a reconfig need only the old one. */
+/**
+ * RECONFIGURATION-21: returns the configurations in which a proposal needs a quorum. A proposal that was made before the
+ * pending reconfig needs a quorum only in the old configuration.
+ */
 export function decidingOn(ensemble: Ensemble, zxid: Zxid): Ensemble {
   const precedesReconfig = zxid < (ensemble.pending?.version ?? 0)
   return precedesReconfig ? { ...ensemble, pending: null } : ensemble

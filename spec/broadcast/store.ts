@@ -1,8 +1,8 @@
 /**
- * A server's disk and database as pure functions: writes, the result of a restart, and the end of a role.
+ * This file models a server's disk and database with pure functions, which cover writes, restarts and the end of a role.
  *
- * The database is the state in memory, modelled as the list of applied transactions. Its `committedLog` has the newest
- * ones, for a DIFF. `toLog` has the transactions that wait to be written to the log.
+ * The database is the state in memory, modelled as the list of applied transactions. Its `committedLog` holds the newest
+ * transactions, from which a DIFF is built. `toLog` holds the transactions that are waiting to be written to the log.
  */
 import type { Database, Disk, Ensemble, Snapshot, Store, Txn } from './broadcast-types.js'
 import type { Zxid } from './zxid.js'
@@ -16,7 +16,7 @@ export function lastLogged({ snapshot, log }: Disk): Zxid {
   return log.at(-1)?.zxid ?? snapshot.zxid
 }
 
-/** BROADCAST-13: the state that a restart finds: the snapshot, and the log's records after it. */
+/** BROADCAST-13: rebuilds the database after a restart, by loading the snapshot and applying the log records that follow it. */
 export function restore(disk: Disk, ensemble: Ensemble): Database {
   const { snapshot, log } = disk
   return log.reduce<Database>((database, txn) => apply(database, txn, ensemble), {
@@ -26,13 +26,19 @@ export function restore(disk: Disk, ensemble: Ensemble): Database {
   })
 }
 
-/** BROADCAST-14: a learner writes its log before `currentEpoch`. After a crash in between, it takes the epoch from its log. */
+/**
+ * BROADCAST-14: a learner writes its log before it writes `currentEpoch`. If it crashes between the two writes, it recovers
+ * the epoch from the last zxid in its log.
+ */
 export function recoverEpoch(disk: Disk): Disk {
   const epoch = epochOf(lastLogged(disk))
   return epoch > disk.currentEpoch ? { ...disk, currentEpoch: epoch } : disk
 }
 
-/** BROADCAST-11, BROADCAST-16: the database after one more transaction. Applying one again only moves the last applied zxid. */
+/**
+ * BROADCAST-11, BROADCAST-16: applies a transaction to the database. A transaction that is already there isn't added again,
+ * but it still becomes the last applied zxid.
+ */
 export function apply(database: Database, txn: Txn, { committedLogLimit }: Ensemble): Database {
   return {
     txns: insert(database.txns, txn),
@@ -41,7 +47,7 @@ export function apply(database: Database, txn: Txn, { committedLogLimit }: Ensem
   }
 }
 
-/** Whether two transactions are the same. A request that was proposed twice has two different ones. */
+/** Whether two transactions are the same. A request that was proposed twice results in two different transactions. */
 export const isSame = (one: Txn, other: Txn): boolean =>
   one.zxid === other.zxid && one.request === other.request
 
@@ -65,7 +71,7 @@ export function applyAll<S extends Store>(store: S, txns: readonly Txn[]): S {
   }
 }
 
-/** BROADCAST-41: the log without the records after a zxid, and the database that the disk then contains. */
+/** BROADCAST-41: removes the log records after a zxid, and reloads the database from what is left on disk. */
 export function truncate<S extends Store>(store: S, zxid: Zxid): S {
   const disk = { ...store.disk, log: store.disk.log.filter((txn) => txn.zxid <= zxid) }
   return reload({ ...store, disk })
@@ -89,8 +95,9 @@ export function flush<S extends Store>(store: S): S {
 }
 
 /**
- * BROADCAST-63: applies the rest of the log, or reloads the database if it is ahead of the disk. The server votes with its last
- * applied zxid. If that hid an acknowledged proposal, a server without that write could be elected.
+ * BROADCAST-63: applies the rest of the log, or reloads the database if it is ahead of the disk. This matters because the
+ * server votes with its last applied zxid. If that zxid were older than a proposal that the server has acknowledged, a server
+ * without that write could be elected.
  */
 export function fastForward<S extends Store>(store: S): S {
   const { disk, database } = store

@@ -1,11 +1,15 @@
 /**
- * The leader's choice between DIFF, TRUNC and SNAP for a learner (BROADCAST-31 to 36). The committed log holds the leader's
- * newest transactions in memory. A zxid with counter 0 marks the start of an epoch, and is no transaction.
+ * This file decides whether the leader synchronizes a learner with DIFF, TRUNC or SNAP (BROADCAST-31 to 36). The committed
+ * log holds the leader's newest transactions in memory. A zxid with the counter 0 marks the start of an epoch, and belongs to
+ * no transaction.
  */
 import type { Database, Ensemble, LeaderPacket, Txn } from './broadcast-types.js'
 import { counterOf, epochOf, type Zxid } from './zxid.js'
 
-/** A leader's choice: the packets to send now, and the learner's last zxid after them. Null packets: a snapshot. */
+/**
+ * The packets that the leader has chosen to send, and the last zxid that the learner will have after them. `packets` is null
+ * if the learner needs a snapshot.
+ */
 export interface Choice {
   readonly packets: readonly LeaderPacket[] | null
   readonly upTo: Zxid
@@ -20,8 +24,8 @@ export function choose(database: Database, peerZxid: Zxid, { forceSnapSync }: En
   if (forceSnapSync) return snap
   // BROADCAST-31: a zxid names one transaction, so the same last zxid means the same history.
   if (peerZxid === lastProcessed) return { packets: [{ type: 'DIFF', zxid: peerZxid }], upTo: peerZxid }
-  // BROADCAST-32: the learner's extra transactions are uncommitted. Without TRUNC it would serve them. With counter 0 it may
-  // have no log to cut, so it gets a snapshot (BROADCAST-35).
+  // BROADCAST-32: the learner's extra transactions are uncommitted, and without TRUNC it would serve them to clients. If its
+  // zxid has the counter 0, it may have no log to truncate, so it gets a snapshot instead (BROADCAST-35).
   if (peerZxid > max && counterOf(peerZxid) !== 0)
     return { packets: [{ type: 'TRUNC', zxid: max }], upTo: max }
   // BROADCAST-33: the committed log has everything that the learner lacks.
@@ -30,7 +34,10 @@ export function choose(database: Database, peerZxid: Zxid, { forceSnapSync }: En
   return snap
 }
 
-/** The committed proposals after the learner's last one, each with its commit; before them DIFF, or TRUNC to the last common zxid. */
+/**
+ * Builds a synchronization from the committed log. It begins with DIFF, or with TRUNC to the last zxid that both servers
+ * have. A PROPOSAL and a COMMIT follow for each transaction that the learner lacks.
+ */
 function fromCommittedLog(log: readonly Txn[], peerZxid: Zxid, max: Zxid): Choice | null {
   const later = log.filter(({ zxid }) => zxid > peerZxid)
   const first = firstPacket(log, peerZxid, max)
@@ -45,11 +52,12 @@ function fromCommittedLog(log: readonly Txn[], peerZxid: Zxid, max: Zxid): Choic
 /** DIFF if the learner's history is a prefix of the leader's, TRUNC if it has diverged, or null if it needs a snapshot. */
 function firstPacket(log: readonly Txn[], peerZxid: Zxid, max: Zxid): LeaderPacket | null {
   const isKnown = log.some(({ zxid }) => zxid === peerZxid)
-  // BROADCAST-35: no log contains the start of an epoch, so its absence shows no divergence.
+  // BROADCAST-35: a zxid with the counter 0 is never in a log, so its absence doesn't mean that the histories differ.
   if (isKnown || counterOf(peerZxid) === 0) return { type: 'DIFF', zxid: max }
   const previous = log.filter(({ zxid }) => zxid < peerZxid).at(-1)
   const next = log.find(({ zxid }) => zxid > peerZxid)
-  // Across epochs, the learner may never have had `previous`. After TRUNC, its history would still differ from the leader's.
+  // If the epochs differ, the learner may never have had the transaction `previous`. Its history would then still differ from
+  // the leader's after TRUNC.
   if (previous === undefined || next === undefined || epochOf(next.zxid) !== epochOf(peerZxid)) return null
   return { type: 'TRUNC', zxid: previous.zxid }
 }

@@ -1,6 +1,6 @@
 /**
- * Zxids of the broadcast: an epoch in the high 32 bits, a counter in the low ones. They are numbers here, not bigints: exact up
- * to epoch 2^21, and fast for the checker.
+ * A zxid has an epoch in its high 32 bits, and a counter in its low 32 bits. The broadcast's spec stores zxids as numbers
+ * rather than bigints, because that is faster for the checker. Numbers are exact up to epoch 2^21.
  */
 
 /** A zxid: epoch × 2^32 + counter. */
@@ -25,7 +25,10 @@ export function counterOf(zxid: Zxid): number {
   return zxid % counters
 }
 
-/** BROADCAST-43: whether a proposal's zxid directly follows another: the next counter, or the first of a later epoch. */
+/**
+ * BROADCAST-43: whether a proposal's zxid directly follows another zxid. It must have the next counter of the same epoch, or
+ * the counter 1 of a later epoch.
+ */
 export function follows(zxid: Zxid, previous: Zxid): boolean {
   return zxid === previous + 1 || (epochOf(zxid) > epochOf(previous) && counterOf(zxid) === 1)
 }

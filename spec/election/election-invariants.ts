@@ -1,11 +1,11 @@
 /**
- * The invariants of leader election, for the model checker. Each `broken` returns a description of the violation, or null.
- * `local` is one server's state, and `local.value` its machine's state. `world` has the channels, and each server's history:
- * its epoch and last zxid. A server "waits" for a better vote once it has a quorum, and then "settles" on a leader.
+ * This file contains the invariants of leader election, for the model checker. Each `broken` function returns a description
+ * of the violation, or null. `local` is one server's state, and `local.value` is the state of its machine. `world` is the
+ * environment, which holds the channels and each server's history (its epoch and last zxid). Once a server has a quorum, it
+ * "waits" for a better vote, and then "settles" on a leader.
  *
- * A server's "proposal" is its current vote, not a Zab proposal.
- * `order(a, b)` compares votes, and is positive if `a` is better. A user may replace it. `world.established` counts the
- * leaders that have established an epoch.
+ * A server's "proposal" is its current vote, not a Zab proposal. `order(a, b)` compares votes, and is positive if `a` is
+ * better. A user may replace that function. `world.established` counts the leaders that have established an epoch.
  */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import type { Invariant } from '../notation/invariant.js'
@@ -31,7 +31,7 @@ import { isWithin } from '../notation/is-within.js'
 /** An invariant of one server's state. */
 export type ServerInvariant = Invariant<[server: Server, local: ElectionLocal, order?: VoteOrder]>
 
-/** An invariant of one server that also reads the world. `processOf` gives a server's index in the world's arrays. */
+/** An invariant of one server that also reads the environment. `processOf` returns a server's index in the arrays of `world`. */
 export type KnownInvariant = Invariant<
   [
     server: Server,
@@ -51,7 +51,10 @@ export type WholeInvariant = Invariant<[servers: readonly Server[], locals: read
 const hasSettled = ({ value }: ElectionLocal): boolean =>
   isWithin(value, 'following') || isWithin(value, 'leading') || isWithin(value, 'observing')
 
-/** A changed vote order could be right only for the few histories of a bounded model. So ELECTION-89 also tests it on these. */
+/**
+ * A user's order of votes might be correct only for the few histories that occur in a bounded model. So the invariant for
+ * ELECTION-89 also tests the order on these sample histories.
+ */
 const sampleHistories = [1, 2].flatMap((peerEpoch) =>
   [0, zxidOf(1, 1), zxidOf(1, 2), zxidOf(peerEpoch, 1)].map((zxid) => ({ zxid, peerEpoch })),
 )
@@ -84,7 +87,7 @@ export const serverInvariants: readonly ServerInvariant[] = [
     broken(server, local) {
       if (!hasSettled(local)) return null
       const sids = local.supporters.map(({ sid }) => sid)
-      // RECONFIGURATION-44: joining servers that have all settled needs no quorum of a pending configuration.
+      // RECONFIGURATION-44: a server that joins an existing leader needs a quorum only in the active configuration.
       const hasJoined = local.supporters.every((each) => !each.isLooking)
       const { quorums } = server.ensemble
       if (isQuorumOfAll(hasJoined ? quorums.slice(0, 1) : quorums, sids)) return null
@@ -141,8 +144,9 @@ export const knownInvariants: readonly KnownInvariant[] = [
     name: 'who waits and has heard all other voters has nothing better to wait for',
     broken(server, local, world, processOf, order) {
       const { value, vote, round, received } = local
-      // This justifies settling without the wait. Once a server has this round's vote of every voter, no channel to it may
-      // hold a better one. The check ends when a leader is established, because that changes the histories.
+      // This invariant justifies skipping the final wait. Once a server has every voter's vote of this round, no better vote
+      // may still be on its way to that server. The check stops once a leader is established, because that changes the
+      // histories.
       if (!isWithin(value, 'looking.settling') || vote === null || world.established > 0) return null
       const others = server.voters.filter((sid) => sid !== server.sid)
       const hasVoted = (sid: Sid) => received.some(({ from, state }) => from === sid && state === 'looking')
@@ -163,8 +167,8 @@ export const knownInvariants: readonly KnownInvariant[] = [
 ]
 
 /**
- * Reports a supporter whose own first vote beats the elected one. Histories change once a leader is established, so the check
- * ends then.
+ * Reports a server that voted for the elected leader although its own first vote was better. The check stops once a leader is
+ * established, because that changes the histories.
  */
 function findBetterSupporter(
   ...[server, local, world, processOf, order = compareVotes]: Parameters<KnownInvariant['broken']>
@@ -226,7 +230,7 @@ export const stepRules: Readonly<Record<string, string>> = {
   'ELECTION-55': 'no server joins a leader that has not announced itself',
 }
 
-/** The violation of a step of one server (ELECTION-80, ELECTION-81), or null. */
+/** Checks one transition of a server (ELECTION-80, ELECTION-81), and returns the violation, or null if there is none. */
 export function brokenByStep(
   server: Server,
   before: ElectionLocal,
@@ -237,14 +241,15 @@ export function brokenByStep(
 ): BrokenByStep | null {
   if (event.type === 'CRASH') return null
   const { sid, ensemble } = server
-  // ELECTION-27: nobody has counted this server's vote, so it may leave its round for that of a looking voter.
+  // ELECTION-27: nobody has counted this server's vote, so it may move to a looking voter's round, even an earlier one.
   const joinsVoter =
     before.vote?.leader === nobody &&
     isJoining(server) &&
     event.type === 'NOTIFICATION' &&
     event.state === 'looking' &&
     after.round === event.round
-  // `rules` are those that the step applied. A server that joins an established ensemble adopts even an earlier round.
+  // `rules` lists the rules that the transition applied. A server that joins an established ensemble may go back to an
+  // earlier round.
   if (after.round < before.round && !rules.includes('ELECTION-54') && !joinsVoter)
     return {
       rule: 'ELECTION-81',
@@ -264,7 +269,10 @@ export function brokenByStep(
   return findUnannouncedLeader(sid, before, event, after)
 }
 
-/** A server that settles on another leader than its own proposal, by the word of a server that has settled, joins that leader. */
+/**
+ * Reports a server that has joined a leader which never announced that it leads. A server "joins" a leader if a notification
+ * from a server that has already decided makes it accept a leader other than its own proposal.
+ */
 function findUnannouncedLeader(
   sid: Sid,
   before: ElectionLocal,

@@ -1,14 +1,16 @@
 /**
- * The model of an election that the checker explores. A process is a server's index, and `local` is its machine's state. The
- * world is the environment: it holds the channels, and its steps deliver notifications, and start or crash servers.
- * A server's step can't change the world directly. It returns "notes", which the checker passes to `learn`.
+ * This is the model of an election that the checker explores. A "process" is a server's index, and `local` is the state of
+ * its machine. The "world" is the environment. It holds the channels, and its steps deliver notifications and start or crash
+ * servers. A server can't change the world directly. Instead it returns "notes", which the checker passes to `learn`.
  *
- * `channels[from][to]` is a channel, and `sent[from][to]` its last notification, which is kept only with `repeats`.
- * A channel delivers in order, and holds up to `capacity` notifications. When it is full, a new one replaces the newest,
- * because a real server keeps only one unsent notification for each peer (ELECTION-75). A crash loses none, since servers
- * reconnect and send them then. With `repeats`, the last one is even sent twice (ELECTION-76).
- * There is no clock: any timeout can fire at any moment, even while a better vote is in flight (ELECTION-48). So settling early
- * (ELECTION-49) needs no step of its own.
+ * `channels[from][to]` is a channel. `sent[from][to]` is the last notification on that channel, and is kept only with the
+ * option `repeats`. A channel delivers in order, and holds up to `capacity` notifications. When it is full, a new
+ * notification replaces the newest one, because a real server keeps only one unsent notification for each peer (ELECTION-75).
+ * A crash loses no notifications, because servers send them when they reconnect. With `repeats`, the last one is even sent
+ * twice (ELECTION-76).
+ *
+ * There is no clock, so any timeout can fire at any moment, even while a better vote is in flight (ELECTION-48). The model
+ * therefore already covers a server that ends its wait early (ELECTION-49).
  */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
@@ -32,7 +34,7 @@ export interface ElectionSetup {
   readonly repeats: boolean
 }
 
-/** A server's step passes these to the world: its notifications, or a violated invariant. */
+/** What a server reports to the environment after an event: the notifications that it sends, or an invariant that it violated. */
 export type ElectionNote =
   | { readonly type: 'sends'; readonly sends: readonly Send[] }
   | ({ readonly type: 'broken' } & BrokenByStep)
@@ -44,7 +46,10 @@ export interface ElectionView {
   readonly vote: Vote | null
 }
 
-/** A step of one server. `sends` and `closes` are for the checker's built-in connections, which this model doesn't use. */
+/**
+ * The result of one server handling one event. `sends` and `closes` are always empty, because they are for the checker's
+ * built-in connections, which this model doesn't use.
+ */
 export interface ElectionNetworkStep {
   readonly local: ElectionLocal
   readonly sends: readonly never[]
@@ -53,7 +58,10 @@ export interface ElectionNetworkStep {
   readonly rules: readonly string[]
 }
 
-/** A step of the environment: the world after it, and the events that servers get. `crashed` and `cut` stay empty here. */
+/**
+ * An action of the environment, with the environment's next state and the events that it delivers to servers. `crashed` and
+ * `cut` are always empty in this model.
+ */
 export interface ElectionWorldStep {
   readonly action: ElectionWorldAction
   readonly world: ElectionWorld
@@ -61,7 +69,7 @@ export interface ElectionWorldStep {
   readonly crashed: readonly number[]
   readonly cut: readonly (readonly [number, number])[]
   readonly isFault: boolean
-  /** Whether it starts a server. A quorum that is up must not need that (ELECTION-87). */
+  /** Whether this action starts a server. If a quorum is running, it must elect a leader without such an action (ELECTION-87). */
   readonly isRepair?: true
   readonly text: string
   readonly rules: readonly string[]
@@ -79,7 +87,7 @@ export interface ElectionNetwork {
   learn(world: ElectionWorld, process: number, note: ElectionNote): ElectionWorld
   /** ELECTION-87: one server leads, and all others that are up follow or observe it. */
   isSettled(world: ElectionWorld, views: readonly ElectionView[]): boolean
-  /** Whether a server has a reason to look again: its settled vote is no longer valid (ELECTION-24). */
+  /** Whether a server has a reason to start a new election, because the result of its last one no longer holds (ELECTION-24). */
   hasCause(process: number, views: readonly ElectionView[]): boolean
 }
 
@@ -109,7 +117,10 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   const isFollowedByAll = (leader: Sid, views: readonly ElectionView[]): boolean =>
     views.every((view) => !isUp(view) || (!isLooking(view) && view.vote?.leader === leader))
 
-  /** Whether a server's settled vote is invalid: its leader doesn't lead, or the server itself leads without a quorum (ELECTION-24). */
+  /**
+   * Whether a server has a reason to start a new election (ELECTION-24). It has one if the server that it elected isn't
+   * leading, or if it leads without a quorum of followers.
+   */
   function hasCause(process: number, views: readonly ElectionView[]): boolean {
     const { value, vote } = views[process]!
     if (value === 'stopped' || isLooking({ value }) || vote === null) return false
@@ -118,7 +129,10 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return leader === undefined || !leads(views[leader]!)
   }
 
-  /** The world after a server's start. With `repeats`, each empty channel to it gets its last notification again. */
+  /**
+   * Returns the environment after a server has started. With `repeats`, the last notification is put back into each empty
+   * channel that leads to that server.
+   */
   function started(process: number, world: ElectionWorld): ElectionWorld {
     if (!repeats) return world
     const channels = world.channels.map((row, from) => {
@@ -169,7 +183,8 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       },
     )
     if (!isLooking(view)) {
-      // The server returns to the election: with a cause (`look`), or by a spurious timeout (`lapse`), which is a fault.
+      // The server returns to the election, either for a real reason (`look`), or after a spurious timeout (`lapse`). A
+      // spurious timeout counts as a fault.
       const type = hasCause(process, views) ? 'look' : 'lapse'
       const event = { type: 'LOOK', history } as const
       add({ type, process }, withoutRole(process, world), [{ process, event }], 'ELECTION-24', {
@@ -188,7 +203,10 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return steps
   }
 
-  /** Discovery and synchronization as one step: leader and followers get the next epoch, and the leader's zxid. */
+  /**
+   * Models discovery and synchronization as a single action, which gives the leader and its followers the next epoch and the
+   * leader's zxid.
+   */
   function established(process: number, world: ElectionWorld, views: readonly ElectionView[]) {
     const members = followersOf(sids[process]!, views).map((sid) => processOf.get(sid)!)
     const peerEpoch = Math.max(...world.histories.map((history) => history.peerEpoch)) + 1
@@ -196,7 +214,10 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return synchronize(members, { zxid: world.histories[process]!.zxid, peerEpoch }, next)
   }
 
-  /** Whether a follower or an observer has settled on an established leader, and doesn't have that leader's epoch in this role. */
+  /**
+   * Whether a follower or observer has chosen an established leader, and has yet to be synchronized with it since that
+   * choice.
+   */
   function awaitsSynchronization(
     process: number,
     leader: number,

@@ -59,7 +59,7 @@ export function restartTimers(
   return isFromVoter ? { ...next, silentSince: now } : next
 }
 
-/** The step that a server in the state `value` takes if nothing arrives before. */
+/** Returns the timeout that will fire for a server in the state `value`, unless a notification arrives first. */
 export function nextTimeout(timers: ElectionTimers, value: string): Timeout | undefined {
   const { silentSince, interval, waitsSince } = timers
   if (value === 'looking.collecting')
@@ -73,9 +73,9 @@ export const beginsRound = (step: TakenStep): boolean =>
   applies(step, 'ELECTION-23', 'ELECTION-24', 'ELECTION-34', 'ELECTION-77')
 
 /**
- * ELECTION-49
- * @param voted the senders of a vote of this round
- * @param failedAt when a connection has failed, for the servers that have sent nothing since
+ * Whether a server may skip the final wait, because every voter has voted or is unreachable (ELECTION-49).
+ * @param voted the servers that have sent a vote in this round
+ * @param failedAt the time of the last failed connection to each server that has sent nothing since
  */
 export function maySettleEarly(
   { value, context }: ElectionState,

@@ -1,14 +1,17 @@
-/** The data types of fast leader election: votes, notifications, a server's state. A server "settles" when it decides on a leader. */
+/**
+ * This file defines the data types of fast leader election: votes, notifications and a server's state. A server "settles"
+ * when it decides on a leader.
+ */
 import type { QuorumSystem, Sid } from '../quorum/quorum.js'
 
 /** How recent a server's data is when it begins to look for a leader (ELECTION-12, ELECTION-20). */
 export interface History {
   /**
-   * The last logged zxid as a number: `epoch * 2 ** 32 + counter` (`zxidOf`), exact for epochs below 2^21.
-   * {@link unknownZxid} if the server may have lost its data.
+   * The last logged zxid, as the number `epoch * 2 ** 32 + counter` (see `zxidOf`), which is exact for epochs below 2^21. It
+   * is {@link unknownZxid} if the server may have lost its data.
    */
   readonly zxid: number
-  /** The current epoch: that of the last leader with which the server has finished synchronizing. */
+  /** The server's current epoch, which is the epoch of the last leader with which it has finished synchronizing. */
   readonly peerEpoch: number
 }
 
@@ -35,7 +38,10 @@ export interface Ensemble {
   readonly observers: readonly Sid[]
 }
 
-/** A server's identity (ELECTION-10). Only RECONFIGURED changes it; the machine's context refers to it. */
+/**
+ * A server's id and its view of the ensemble (ELECTION-10). It is part of the machine's context, and only the event
+ * RECONFIGURED changes it.
+ */
 export interface Server {
   readonly sid: Sid
   readonly isVoter: boolean
@@ -49,7 +55,10 @@ export interface Heard extends Notification {
   readonly from: Sid
 }
 
-/** A server whose vote was counted when another settled, and whether it was still looking. */
+/**
+ * A server whose vote was counted toward another server's decision. `isLooking` says whether it was still looking for a
+ * leader.
+ */
 export interface Supporter {
   readonly sid: Sid
   readonly isLooking: boolean
@@ -68,18 +77,24 @@ export interface ElectionContext {
   readonly round: number
   /** Its history at the round's start. */
   readonly own: History
-  /** While looking, its proposal; afterwards, the vote on which it has settled. Null before the first round. */
+  /**
+   * The server's current proposal while it looks for a leader, and its final vote afterwards. It is null before the first
+   * round.
+   */
   readonly vote: Vote | null
   /**
-   * The vote on which it settled before this round, for observers (ELECTION-62). Kept only while looking, and only if there are
-   * observers.
+   * The server's final vote from before this round, with which it answers observers (ELECTION-62). It is kept only while the
+   * server is looking for a leader, and only if the ensemble has observers.
    */
   readonly last: Vote | null
-  /** Others' votes of this round, by sid ascending; one each. Empty when not looking. */
+  /** The latest vote of each other server in this round, sorted by sid. The list is empty unless this server is looking. */
   readonly received: readonly Heard[]
-  /** Votes of servers that lead or follow, in any round, by sid ascending; one each. Empty when not looking. */
+  /**
+   * The latest vote of each server that leads or follows, from any round, sorted by sid. The list is empty unless this server
+   * is looking.
+   */
   readonly established: readonly Heard[]
-  /** The supporters when it settled, by sid ascending. Empty while looking. */
+  /** The servers whose votes made this server decide on its leader, sorted by sid. The list is empty while it is looking. */
   readonly supporters: readonly Supporter[]
   /** The notifications that the last event sent. */
   readonly outbox: readonly Send[]
@@ -108,7 +123,7 @@ export type ElectionEvent =
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
   /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: Sid }
-  /** Other servers are in its active or pending configuration (ELECTION-77). That may change the history in its vote. */
+  /** The server's active or pending configuration has changed (ELECTION-77). The history in its vote may change with it. */
   | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble; readonly history?: History }
   | { readonly type: 'CRASH' }
 

@@ -1,11 +1,17 @@
-/** The state of the election's model outside the servers: notifications in flight, and facts that the invariants need. */
+/**
+ * This is the part of the election model's state that lies outside the servers. It holds the notifications in flight, and
+ * facts that the invariants need.
+ */
 import type { History, Notification } from './election-types.js'
 
-/** Its arrays are indexed by process: a server's position in the order of sids. */
+/** The arrays in this state are indexed by "process", which is a server's position when the servers are sorted by sid. */
 export interface ElectionWorld {
   /** How many leaders have established an epoch so far. */
   readonly established: number
-  /** The processes that are synchronized in their present role, with the epoch of `histories`. Absent until a leader is established. */
+  /**
+   * For each server, whether it has been synchronized since it took its current role, and so has the epoch in `histories`.
+   * The field is missing until a leader is established.
+   */
   readonly synchronized?: readonly boolean[]
   /** Each server's current epoch and last zxid. */
   readonly histories: readonly History[]
@@ -17,7 +23,10 @@ export interface ElectionWorld {
   readonly broken: BrokenByStep | null
 }
 
-/** A violation that shows only in a step, such as a round that goes back. `found` describes it. */
+/**
+ * A violation that can only be seen by comparing two consecutive states, such as a round that decreases. `found` describes
+ * it.
+ */
 export interface BrokenByStep {
   readonly rule: string
   readonly found: string

@@ -1,8 +1,11 @@
-/** The steps that the environment ("world") takes in the election's model, as data and as text for counterexamples. */
+/**
+ * This file defines the actions that the environment ("world") takes in the election's model, and formats them as text for
+ * counterexamples.
+ */
 
 /**
- * A step as traces store it. `process` and `from` are indexes of servers. With `look`, a server starts a new election because
- * its leader or quorum is gone. With `lapse`, it does so after a spurious timeout.
+ * An action of the environment, in the form that traces store. `process` and `from` are indexes of servers. With `look`, a
+ * server starts a new election because its leader or quorum is gone. With `lapse`, it does so after a spurious timeout.
  */
 export type ElectionWorldAction =
   | {

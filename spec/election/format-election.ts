@@ -1,9 +1,12 @@
-/** Votes, notifications and servers' states as one line each, for scenarios, traces and diagrams. */
+/** These functions format a vote, a notification or a server's state as one line, for scenarios, traces and diagrams. */
 import { addedFields, formatFields, showFields } from '../notation/added-fields.js'
 import { nothingKnown, type Notification, type On, type Vote } from './election-types.js'
 import { epochOf, nobody } from './vote.js'
 
-/** `(3, 0x200000009)`: leader and zxid; `(3, 0x200000009, epoch 4)` where the current epoch is not the zxid's. */
+/**
+ * Formats a vote as its leader and zxid, as in `(3, 0x200000009)`. If the vote's epoch differs from the zxid's epoch, it is
+ * added, as in `(3, 0x200000009, epoch 4)`.
+ */
 export function formatVote({ leader, zxid, peerEpoch }: Vote): string {
   if (leader === nobody) return '(nobody)'
   return `(${leader}, ${formatZxid(zxid)}${peerEpoch === epochOf(zxid) ? '' : `, epoch ${peerEpoch}`})`
@@ -12,7 +15,10 @@ export function formatVote({ leader, zxid, peerEpoch }: Vote): string {
 /** `9`, or `0x200000009` with an epoch. */
 export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxid) : `0x${zxid.toString(16)}`)
 
-/** The spec's own fields. Any other comes from a variant (a user's change of the protocol), and is printed after them. */
+/**
+ * The fields that the spec itself defines. Any other field was added by a variant (a user's change of the protocol), and is
+ * printed after these.
+ */
 const notificationFields = ['state', 'vote', 'round', 'from', 'type']
 const localFields = ['value', 'server', 'outbox', ...Object.keys(nothingKnown)]
 
@@ -47,7 +53,7 @@ export function formatServer(shown: Shown): string {
   ].join(', ')
 }
 
-/** A server's state as labelled fields, so that a counterexample can list those that a step changes. */
+/** Returns a server's state as labelled fields, so that a counterexample can show which fields each event changed. */
 export function showElection(shown: Shown): Readonly<Record<string, string | readonly string[]>> {
   const { value, round, vote, received, established } = shown
   const added = showFields(addedFields(shown, localFields))

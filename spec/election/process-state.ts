@@ -1,6 +1,7 @@
 /**
- * One server's election state as the model checker stores it ("local"), and the step on it. It leaves out two fields of the
- * machine's context: `server` follows from the configuration, and `outbox` is empty between steps.
+ * This file defines one server's election state in the form that the model checker stores ("local"), and applies events to
+ * it. That form leaves out two fields of the machine's context, because `server` follows from the configuration, and `outbox`
+ * is empty between events.
  */
 import { otherFields } from '../notation/added-fields.js'
 import type { StepElection } from './step-election.js'
@@ -16,7 +17,7 @@ import {
 /** `value` is the machine's state, such as `looking.settling`. */
 export type ElectionLocal = Omit<ElectionContext, 'server' | 'outbox'> & { readonly value: string }
 
-/** A step of one server. */
+/** The result of applying one event to a server. */
 export interface LocalStep {
   readonly local: ElectionLocal
   readonly sends: readonly Send[]
@@ -37,7 +38,10 @@ export function firstLocal(step: StepElection, server: Server): ElectionLocal {
   return localOf(value, context)
 }
 
-/** A server's step by its machine; null if no transition accepts the event. */
+/**
+ * Applies one event to a server's stored state by running its election machine. Returns the new state, the notifications to
+ * send and the rules that applied, or null if the machine has no transition for the event.
+ */
 export function stepLocal(
   step: StepElection,
   server: Server,
@@ -52,7 +56,7 @@ export function stepLocal(
 
 const timeouts: readonly ElectionEvent[] = [{ type: 'SETTLE' }, { type: 'RESEND' }]
 
-/** A timeout can fire wherever the machine handles it. */
+/** Returns the timeouts that can fire in a server's current state, which are those for which the machine has a transition. */
 export function timeoutsOf(
   step: StepElection,
   server: Server,
@@ -71,7 +75,7 @@ export function ownEvents({ value }: ElectionLocal): readonly ElectionEvent[] {
 
 export const isLooking = ({ value }: { readonly value: string }): boolean => value.startsWith('looking')
 
-/** A channel with one more notification: in a full channel, it replaces the newest (ELECTION-75). */
+/** Appends a notification to a channel. If the channel is full, the notification replaces the newest one in it (ELECTION-75). */
 export function queued(
   channel: readonly Notification[],
   newest: Notification,
@@ -80,10 +84,13 @@ export function queued(
   return [...channel.slice(0, capacity - 1), newest]
 }
 
-/** The number of fields in the machine's context: the stored ones, `server` and `outbox`. Any more come from a variant. */
+/**
+ * The number of fields in the machine's context, which are the stored fields plus `server` and `outbox`. If a context has
+ * more fields, a variant has added them.
+ */
 const variables = Object.keys(nothingKnown).length + 2
 
-/** Drops `server` and `outbox` from a context. Counting the fields is a fast test for those that a variant has added. */
+/** Removes `server` and `outbox` from a context. Counting the fields is a fast way to see whether a variant has added any. */
 function localOf(value: string, context: ElectionContext): ElectionLocal {
   const { round, own, vote, last, received, established, supporters } = context
   const local = { value, round, own, vote, last, received, established, supporters }

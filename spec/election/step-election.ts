@@ -1,14 +1,14 @@
 /**
- * The election's machine as a pure function from (state, event) to (state, notifications, ids of the rules applied). This one
- * runs xstate's interpreter. The model checker uses a faster, compiled function of the same type. A variant is a user's change
- * of the machine.
+ * This file wraps the election's machine in a pure function. The function takes a state and an event, and returns the next
+ * state, the notifications to send, and the ids of the rules that applied. The implementation here runs xstate's interpreter,
+ * while the model checker uses a faster, compiled function of the same type. A variant is a user's change of the machine.
  */
 import { type AnyMachineSnapshot, getMicrosteps, type StateValue } from 'xstate'
 import { beforeStart, type ElectionMachine, electionMachine } from './election-machine.js'
 import type { ElectionContext, ElectionEvent, Send, Server } from './election-types.js'
 import type { VoteOrder } from './vote.js'
 
-/** A server's state: a leaf of the machine, such as `looking.settling`, and its context. */
+/** A server's state, which consists of the machine's innermost active state, such as `looking.settling`, and its context. */
 export interface ElectionState {
   readonly value: string
   readonly context: ElectionContext
@@ -16,7 +16,7 @@ export interface ElectionState {
 
 export interface ElectionStep extends ElectionState {
   readonly sends: readonly Send[]
-  /** The rules of the transition that the event took, and of those that followed. */
+  /** The ids of the rules for the event's own transition, and for the eventless transitions that followed it. */
   readonly rules: readonly string[]
 }
 
@@ -36,7 +36,7 @@ export function stopped(server: Server): ElectionState {
   return { value: 'stopped', context: beforeStart(server) }
 }
 
-/** The step of the machine, or of a variant of it. */
+/** Builds the function that applies one event, for the spec's machine or for a variant of it. */
 export function stepOf(machine: ElectionMachine): StepElection {
   return ({ value, context }, event) => {
     const snapshot = machine.resolveState({ value: nested(value), context })
@@ -57,8 +57,8 @@ export function stepOf(machine: ElectionMachine): StepElection {
 export const stepElection = stepOf(electionMachine)
 
 /**
- * The rules of the `always` transition that a state takes. A microstep doesn't name its transition, so the guards are
- * evaluated again. `_nodes` is xstate's list of the active states.
+ * Returns the rules of the `always` transition that a state takes. xstate doesn't report which transition a microstep took,
+ * so this function evaluates the guards again. `_nodes` is xstate's list of the active states.
  */
 function rulesOfAlways(machine: ElectionMachine, at: AnyMachineSnapshot, event: ElectionEvent): string[] {
   const context = at.context as ElectionContext

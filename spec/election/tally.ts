@@ -1,10 +1,11 @@
 /**
- * Counts the votes of an election: who supports a vote, whether that is a quorum, and whether its leader is known to lead. A
- * tally has the newest notification of each sender. A claim is the notification of a server that already leads or follows.
+ * These functions count the votes of an election. They find who supports a vote, whether those servers are a quorum, and
+ * whether the vote's leader is known to lead. A "tally" stores the newest notification from each sender. A "claim" is a
+ * notification from a server that already leads or follows.
  *
- * A server has two tallies. `received` is for its own round (Apache's `recvset`). `established` has the claims of any
- * round, "outside" of the election (`outofelection`). `ensemble.quorums` has the active configuration first, and then a
- * pending one.
+ * A server keeps two tallies. `received` holds the votes of its own round (Apache's `recvset`). `established` holds the
+ * claims of any round, which are "outside" the election (`outofelection`). `ensemble.quorums` lists the active configuration
+ * first, followed by the pending one if there is one.
  */
 import { isQuorumOfAll } from '../quorum/quorum.js'
 import type { ElectionContext, Heard, Supporter } from './election-types.js'
@@ -16,8 +17,8 @@ export function put(tally: readonly Heard[], heard: Heard): readonly Heard[] {
 }
 
 /**
- * The supporters of a server's own proposal: itself, unless it is an observer (ELECTION-60), and every voter of this round with
- * the same vote (ELECTION-43).
+ * Returns the supporters of a server's own proposal. They are every voter that sent the same vote in this round
+ * (ELECTION-43), and the server itself, unless it is an observer (ELECTION-60).
  */
 export function supportersOfProposal({ server, vote, received }: ElectionContext): readonly Supporter[] {
   if (vote === null) return []
@@ -26,8 +27,9 @@ export function supportersOfProposal({ server, vote, received }: ElectionContext
 }
 
 /**
- * The supporters, in this round, of a leader that a leading or following server has named (ELECTION-52). Looking servers must
- * have exactly the same vote. For servers that lead or follow, the same leader is enough: their epochs may have changed.
+ * Returns the servers of this round that support the leader in a claim (ELECTION-52). A looking server must have exactly the
+ * same vote. A server that leads or follows only needs the same leader, because the epoch in its vote may have changed since
+ * the election.
  */
 export function supportersInRound(context: ElectionContext, claim: Heard): readonly Supporter[] {
   const { server, vote } = context
@@ -38,7 +40,10 @@ export function supportersInRound(context: ElectionContext, claim: Heard): reado
   return inOrder([...others.map(supporter), ...(isMine ? [{ sid: server.sid, isLooking: true }] : [])])
 }
 
-/** The servers that lead or follow and name the same leader with the same peer epoch, in any round and with any zxid (ELECTION-54). */
+/**
+ * Returns the leading or following servers whose vote has the same leader and peer epoch as the claim. Their rounds and zxids
+ * don't matter (ELECTION-54).
+ */
 export function supportersOutside(context: ElectionContext, claim: Heard): readonly Supporter[] {
   return inOrder(
     put(context.established, claim)
@@ -53,16 +58,18 @@ export function isEnough({ server }: ElectionContext, supporters: readonly Suppo
 }
 
 /**
- * Whether a leader's followers are a quorum of the active configuration. A pending one is ignored: the others may never have
- * seen it, and this server could then never join them (RECONFIGURATION-44).
+ * Whether a leader's followers are a quorum of the active configuration. A pending configuration is ignored, because the
+ * other servers may never have seen it, and requiring its quorum could keep this server from ever joining them
+ * (RECONFIGURATION-44).
  */
 export function isEnoughToJoin({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
   return isQuorumOfAll(server.ensemble.quorums.slice(0, 1), sidsOf(supporters))
 }
 
 /**
- * Whether a notification's leader is known to lead: it has announced so itself, or it is this server and the notification has
- * this server's round (ELECTION-53). Otherwise followers that haven't noticed a crash could make others follow a dead leader.
+ * Whether the leader in a claim is known to lead (ELECTION-53). Another server must have announced that itself. If the leader
+ * is this server, the claim must be from this server's round. Without this check, followers that haven't noticed a crash
+ * could make other servers follow a dead leader.
  */
 export function leads({ server, round }: ElectionContext, tally: readonly Heard[], claim: Heard): boolean {
   const { leader } = claim.vote

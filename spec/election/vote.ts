@@ -1,13 +1,16 @@
 /**
- * The order of votes, and a server's first vote.
+ * This file defines the order of votes, and a server's first vote.
  *
- * During a reconfiguration there are two configurations: the committed one is "active", and the proposed one "pending". A
- * history is a server's `peerEpoch` (its current epoch) and last zxid.
+ * During a reconfiguration there are two configurations. The committed one is "active", and the proposed one is "pending". A
+ * "history" is a server's `peerEpoch` (its current epoch) and last zxid.
  */
 import { type Sid, votersOf, weightOf } from '../quorum/quorum.js'
 import type { Ensemble, History, Server, Vote } from './election-types.js'
 
-/** Less than every sid, zxid and epoch: -2^63. An observer's first vote consists of it (ELECTION-21). */
+/**
+ * The value -2^63, which is less than every sid, zxid and epoch. An observer's first vote uses it for all three
+ * (ELECTION-21).
+ */
 export const nobody = -(2 ** 63)
 
 /** The zxid of a server that may have lost its data (ELECTION-22). */
@@ -23,12 +26,15 @@ export function epochOf(zxid: number): number {
   return Math.max(0, Math.floor(zxid / 2 ** 32))
 }
 
-/** Negative if the first vote is worse, positive if it is better. A variant can replace the spec's, {@link compareVotes}. */
+/**
+ * Compares two votes, and returns a negative number if the first is worse, or a positive number if it is better. The spec's
+ * order is {@link compareVotes}, which a variant can replace.
+ */
 export type VoteOrder = (one: Vote, other: Vote) => number
 
 /**
- * Compares by peer epoch, then zxid. The epoch comes first: a server of an older epoch may have a greater zxid that a later
- * leader has discarded.
+ * Compares histories by peer epoch, then by zxid. The epoch comes first, because a server of an older epoch may have a
+ * greater zxid whose transaction a later leader has discarded.
  */
 export function compareHistories(one: History, other: History): number {
   return one.peerEpoch - other.peerEpoch || one.zxid - other.zxid
@@ -39,7 +45,10 @@ export function compareVotes(one: Vote, other: Vote): number {
   return compareHistories(one, other) || one.leader - other.leader
 }
 
-/** An order of votes in an ensemble: with the same history, an active voter wins over one that is only pending (ELECTION-26). */
+/**
+ * Extends an order of votes for a reconfiguration. If two candidates have the same history, a voter of the active
+ * configuration beats one that votes only in the pending configuration (ELECTION-26).
+ */
 export const orderIn =
   (ensemble: Ensemble, order = compareVotes): VoteOrder =>
   (one, other) => {
@@ -47,7 +56,7 @@ export const orderIn =
     return (compareHistories(one, other) === 0 && rank(one) - rank(other)) || order(one, other)
   }
 
-/** Whether a vote wins over another: it is greater, and its leader has weight (ELECTION-13, ELECTION-14). */
+/** Whether a vote beats another. It must be greater, and its candidate's weight must not be 0 (ELECTION-13, ELECTION-14). */
 export function isBetter({ ensemble }: Server, vote: Vote, than: Vote, order = compareVotes): boolean {
   return canLead(ensemble, vote.leader) && orderIn(ensemble, order)(vote, than) > 0
 }
@@ -58,8 +67,9 @@ export function isSameVote(one: Vote, other: Vote): boolean {
 }
 
 /**
- * A server's vote at the beginning of a round: itself with its history (ELECTION-20), or nobody if it is an observer (ELECTION-21)
- * or not active yet (ELECTION-26).
+ * Returns a server's vote at the beginning of a round. A server normally votes for itself, with its own history
+ * (ELECTION-20). It votes for nobody if it is an observer (ELECTION-21), or isn't a voter of the active configuration yet
+ * (ELECTION-26).
  */
 export function firstVote({ sid, isVoter, ensemble }: Server, { zxid, peerEpoch }: History): Vote {
   if (!isVoter) return { leader: nobody, zxid: nobody, peerEpoch: nobody }

@@ -1,6 +1,6 @@
 /**
- * A session's password, which every server derives from the session's id (SESSION-14), so that a session can move
- * to a server that has never seen it. The generator is the 48-bit linear congruential one of `java.util.Random`.
+ * Computes a session's password. Every server derives it from the session's id (SESSION-14), so that a session can move to a
+ * server that has never seen it. The algorithm is the 48-bit linear congruential generator of `java.util.Random`.
  */
 import type { Bytes, SessionId } from '../vocabulary/index.js'
 

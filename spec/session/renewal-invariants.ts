@@ -1,9 +1,12 @@
-/** Contracts of a handshake that names a session: only its owner gets the session, and the owner always does. */
+/**
+ * These invariants cover a handshake that asks to resume a session. Only a client with the right password gets the session,
+ * and such a client always gets it if the session is still open.
+ */
 import { type Invariant, statement } from '../notation/invariant.js'
 
 export interface Renewal {
   readonly hasPassword: boolean
-  /** The session exists, its end is not decided, and no `closeSession` of it has arrived. */
+  /** Whether the session exists, the server has not decided to end it, and no `closeSession` for it has arrived. */
   readonly isOpen: boolean
   /** The server has accepted the handshake, or has moved the session to its connection. */
   readonly isRenewed: boolean

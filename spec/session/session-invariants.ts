@@ -1,10 +1,9 @@
 /**
- * Invariants of sessions, for every reachable state and every step.
- * Each `statement` has a rule's id, a name, and a predicate that must hold. A session's end is "decided" (`closing`) from its
- * expiry or its client's close until its closeSession is applied.
+ * This file contains the invariants of sessions, which must hold in every reachable state and for every transition. Each
+ * `statement` consists of a rule's id, a name, and a predicate that must hold. A session's end is "decided" (`closing`) from
+ * the moment it expires or its client closes it, until its closeSession is applied.
  *
- * A session that has ended is absent from the map. `cause` is `expiry` for the check of
- * timeouts.
+ * A session that has ended is absent from the map. `cause` is `expiry` if the transition is the check for timeouts.
  */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { SessionId } from '../vocabulary/index.js'
@@ -26,7 +25,10 @@ export type Heard = ReadonlyMap<SessionId, number>
 
 export type SessionInvariant = Invariant<[sessions: Sessions, settings: SessionSettings, heard: Heard]>
 
-/** An invariant of a step under one leader: the sessions before and after, and the time. `other` marks a step that may end a session at any time. */
+/**
+ * An invariant of a transition during which the leader stays the same. It gets the sessions before and after the transition,
+ * and the time. The cause `other` marks a transition that may end a session before its timeout.
+ */
 export type SessionStepInvariant = Invariant<
   [before: Sessions, after: Sessions, now: number, cause: 'expiry' | 'other', heard: Heard]
 >

@@ -12,7 +12,10 @@ export function defaultBounds(tickTime: number): Omit<SessionSettings, 'tickTime
   return { minSessionTimeout: 2 * tickTime, maxSessionTimeout: 20 * tickTime }
 }
 
-/** The negotiated timeout: the requested one within the bounds; the maximum wins over the minimum (SESSION-20). */
+/**
+ * Returns the negotiated timeout, which is the requested timeout clamped to the configured bounds. If the minimum exceeds the
+ * maximum, the maximum applies (SESSION-20).
+ */
 export function negotiate(
   asked: number,
   settings: Pick<SessionSettings, 'minSessionTimeout' | 'maxSessionTimeout'>,
@@ -30,7 +33,10 @@ export function mayBeExpired(heard: number, timeOut: number, now: number): boole
   return now > heard + timeOut
 }
 
-/** Whether a server must have expired that session. It checks once a tick, so it may be one tick late (SESSION-31). */
+/**
+ * Whether a server must have expired a session that was last touched at the time `heard`. The server checks once a tick, so
+ * it may be up to one tick late (SESSION-31).
+ */
 export function mustBeExpired(
   heard: number,
   timeOut: number,

@@ -1,19 +1,19 @@
 /**
- * The events, guards and actions that `watch-tables-machine.ts` and its counterpart for Apache 3.8 share. Both describe one
- * connection's watches on one path, with a parallel state for each watch table. `effectIn` evaluates their transitions without
- * xstate. To "tell" is to send a notification.
+ * This file contains the events, guards and actions that `watch-tables-machine.ts` and its counterpart for Apache 3.8 share.
+ * Both machines describe one connection's watches on one path, with a parallel state for each watch table. `effectIn`
+ * evaluates their transitions without xstate. To "tell" is to send a notification.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import { AddWatchMode, ErrorCode, EventType, WatcherType, type Zxid } from '../vocabulary/index.js'
 import { type Mode, type Modes, noModes, type TableName } from './watch-tables.js'
 
 export type WatcherEvents =
-  /** A read with its watch flag set has a result: an {@link ErrorCode}. */
+  /** A read that asked for a watch has completed. Its result `err` is an {@link ErrorCode}. */
   | { readonly type: 'EXISTS' | 'GET_DATA' | 'GET_CHILDREN'; readonly err: number }
   | { readonly type: 'ADD_WATCH'; readonly mode: number }
-  /** A change, at the path itself or below it. `isReadable` is false if the client may not READ the znode. */
+  /** A znode has changed, at the watched path itself or below it. `isReadable` is false if the client may not READ that znode. */
   | { readonly type: Changed; readonly at: 'here' | 'below'; readonly isReadable?: boolean }
   | { readonly type: 'REMOVE_WATCHES'; readonly kind: number }
   /**
@@ -85,7 +85,10 @@ export interface Transition {
   readonly meta: { readonly rule: string; readonly way?: 'normal' }
 }
 export type On = Readonly<Partial<Record<WatcherEvents['type'], Transition | readonly Transition[]>>>
-/** The transitions of one watch table. Its state is the watch's mode, or `none`; those in `on` apply in every state. */
+/**
+ * The transitions of one watch table. The table's state is the mode of its watch, or `none` if it holds no watch. The
+ * transitions in `on` apply in every state.
+ */
 export interface Table {
   readonly on: On
   readonly states: Readonly<
@@ -108,7 +111,7 @@ export interface Effect {
 
 export type EffectOf = (modes: Modes, event: WatcherEvents) => Effect
 
-/** Makes a step function of some tables. Each table takes its first transition whose guard holds. */
+/** Builds a function that applies one event to the given tables. Each table takes its first transition whose guard holds. */
 export const effectIn =
   (tables: Readonly<Partial<Record<TableName, Table>>>): EffectOf =>
   (modes, event) => {
@@ -118,8 +121,8 @@ export const effectIn =
     const decided: Transition[] = []
     const declined: Transition[] = []
     for (const [name, { on, states }] of Object.entries(tables) as [TableName, Table][]) {
-      // As in xstate, the current state's transitions take precedence over the table's. A leading `.` in a target means a
-      // child state.
+      // As in xstate, the current state's transitions take precedence over those of the table. If a transition's `target`
+      // begins with a dot, it refers to a state inside the table.
       const options = [states[modes[name] ?? 'none']?.on?.[event.type] ?? on[event.type] ?? []].flat()
       const taken = options.find(({ guard }) => guard === undefined || guards[guard]({ event }))
       if (taken?.target !== undefined) after[name] = taken.target.replace('.', '') as Mode | 'none'

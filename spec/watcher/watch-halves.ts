@@ -1,7 +1,7 @@
 /**
- * Compatibility with `removeWatches` of Apache 3.8 (WATCHER-54). That release stores a persistent or recursive watch twice: in
- * the data table and in the child table. A client can remove one of these "halves", and the other keeps firing. The tables of
- * 3.9 store such a watch once, so this module records which half is left.
+ * This file imitates `removeWatches` of Apache 3.8 (WATCHER-54). That release stores a persistent or recursive watch twice,
+ * in the data table and in the child table. A client can remove one of these "halves", and the other keeps firing. The tables
+ * of 3.9 store such a watch only once, so this module records which half is left.
  */
 import { changedMap } from '../notation/changed-map.js'
 import type { Change } from '../tree/tree-types.js'
@@ -21,8 +21,8 @@ const keyOf = (table: PersistentTable, path: string, connection: ConnectionId) =
   `${table} ${connection} ${path}`
 
 /**
- * Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). A deletion fires both tables, a change of
- * children the child table, and any other change the data table.
+ * Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). A deletion fires both tables. A change of
+ * children fires the child table, and any other change fires the data table.
  */
 export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
   change.type === 'deleted' || (change.type === 'childrenChanged') === (table === 'child')
@@ -40,7 +40,10 @@ function withHalf(watches: HalvedWatches, key: string, half: Half | undefined): 
   return halves.get(key) === half ? watches : { ...watches, halves: changedMap(halves, [key, half]) }
 }
 
-/** Removes a half of a connection's watches on a path. Returns the same object if none has that half. */
+/**
+ * Removes the data half or the child half of a connection's persistent and recursive watches on a path. Returns the same
+ * object if no watch has that half.
+ */
 export function removeHalf(watches: Watches, path: string, connection: ConnectionId, half: Half): Watches {
   let next = watches
   for (const table of persistentTables) {
@@ -54,7 +57,7 @@ export function removeHalf(watches: Watches, path: string, connection: Connectio
   return resetHalves(next, path, connection)
 }
 
-/** Forgets the halves of watches that have ended, and of the one that is set again. */
+/** Forgets which half was left for each watch that has ended, and for the watch in `setAgain`, which has just been set again. */
 export function resetHalves(
   watches: Watches,
   path: string,
@@ -69,8 +72,8 @@ export function resetHalves(
 }
 
 /**
- * Separates the watches that a change can reach from those that have lost their half for it. The caller fires `reached`,
- * and puts `skipped` back unchanged.
+ * Separates the watches that a change can fire (`reached`) from those that have lost the half which this change would fire
+ * (`skipped`). The caller fires the first group, and puts the second back unchanged.
  */
 export function splitModes(
   watches: Watches,

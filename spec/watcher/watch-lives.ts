@@ -1,7 +1,7 @@
 /**
- * Steps the machine `watchLife` for each watch of one connection on one path. It decides whether a watch is set, what it
- * notifies, and when it ends. The machine of the tables decides where a watch is kept, which watch it replaces, and which
- * watches a removal or a lost connection concerns.
+ * Runs the machine `watchLife` for each watch of one connection on one path. That machine decides whether a watch is set,
+ * which notifications it sends, and when it ends. The machine of the tables decides where a watch is stored, which watch it
+ * replaces, and which watches are affected by a removal or a lost connection.
  */
 import { type MachineState, type Stepper, stepper } from '../notation/stepper.js'
 import { AddWatchMode, ErrorCode, type EventType } from '../vocabulary/index.js'
@@ -56,8 +56,8 @@ const restored: Readonly<Partial<Record<WatcherEvents['type'], WatchKind>>> = {
 export class WatchLives {
   private readonly unset: Watch
   /**
-   * The state of a newly set watch of each kind. A table stores such a watch as its plain mode, such as `standard`. A watch in
-   * any other state, which a variant may add, is stored as `state:kind`.
+   * The state of a newly set watch of each kind. A table stores a watch in that state simply as its mode, such as `standard`.
+   * A variant may add other states, and a watch in one of those is stored as `state:kind`.
    */
   private readonly fresh = {} as Record<WatchKind, Watch>
 
@@ -74,7 +74,10 @@ export class WatchLives {
     }
   }
 
-  /** Applies an event to `modes`, which has one entry for each watch table. Returns them with the notifications (`tells`). */
+  /**
+   * Applies an event to `modes`, which has one entry for each watch table. Returns the new modes, and the notifications to
+   * send (`tells`).
+   */
   readonly effect: EffectOf = (modes, event) => {
     const inTables = this.tables(modes, event)
     if (event.type === 'CONNECTION_LOST') return inTables
@@ -86,12 +89,12 @@ export class WatchLives {
       for (const [table, mode] of setIn(modes)) {
         if (own.type === 'CHANGE' ? isOtherHalf(table, mode, own.change) : inTables.modes[table] === mode)
           continue
-        // The znode existed before unless this change creates it, and exists afterwards unless it deletes it.
+        // The znode existed before the change unless this is its creation, and exists afterwards unless this is its deletion.
         const watch = this.step(this.load(table, mode, !isHere('created')), own, tells)
         after[table] = this.store(table, watch, !isHere('deleted'))
       }
     } else {
-      // A read or addWatch starts from no watch. An entry of setWatches starts from a watch that has lost its connection.
+      // A read or addWatch creates a new watch. An entry of setWatches continues a watch that has lost its connection.
       const kind = restored[event.type]
       const before = kind ? this.step(this.fresh[kind], { type: 'CONNECTION_LOST' }) : this.unset
       const exists = 'err' in own ? own.err !== ErrorCode.NoNode : 'node' in own && own.node !== undefined
@@ -100,7 +103,7 @@ export class WatchLives {
     return { modes: after, tells: [...tells], rules: inTables.rules }
   }
 
-  /** Whether some events end each of the watches, without a notification. */
+  /** Whether the given events end every watch in `modes` without sending a notification. */
   endsSilently(modes: Modes, ...events: readonly WatchLifeEvent[]): boolean {
     const tells = new Set<EventType>()
     const left = setIn(modes).map(([table, mode]) =>
@@ -133,7 +136,10 @@ export class WatchLives {
     return after
   }
 
-  /** Decodes a table's entry. @param exists whether the znode exists: data and exist watches share a table */
+  /**
+   * Converts a table's entry to the state of its watch.
+   * @param exists whether the znode exists, which tells a data watch from an exist watch, because both use the same table
+   */
   private load(table: TableName, mode: string, exists: boolean): Watch {
     const [value, kind] = mode.split(':') as [string, WatchKind?]
     if (kind !== undefined) return { value, context: { kind } }

@@ -1,14 +1,14 @@
 /**
- * One connection's watches on one path, in the server's four watch tables (Apache 3.9). Each table is a parallel state with at
- * most one watch, so no watch replaces another (WATCHER-12).
- * `SET_…` events are the entries of `setWatches` after a reconnection, and `tell…` actions are notifications. `watch-events.ts`
- * has the events and guards.
+ * One connection's watches on one path, in the server's four watch tables (Apache 3.9). Each table is a parallel state that
+ * holds at most one watch, so a watch never replaces a watch of another table (WATCHER-12). `SET_…` events are the entries of
+ * `setWatches` after a reconnection, and `tell…` actions are notifications. The events and guards are in `watch-events.ts`.
  *
- * Every table gets every event. The guard `isHere` holds for a change at the watched path itself, and `names…` if
- * `removeWatches` asks for that type. A target such as `.standard` is a state of the same table.
+ * Every table receives every event. The guard `isHere` holds if the change is at the watched path itself, and a `names…`
+ * guard holds if `removeWatches` asks for that type of watch. When a transition's `target` begins with a dot, as in
+ * `.standard`, xstate looks for that state inside the table that defines the transition.
  *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * In `meta`, `rule` is the id of a rule in the spec's README. `way` tells the diagrams whether a transition is on the normal
+ * path or an error path.
  */
 import { setup } from 'xstate'
 import {

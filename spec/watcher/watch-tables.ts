@@ -1,4 +1,7 @@
-/** A server's watch tables as immutable maps, from a path to the connections that watch it, with functions to read and update them. */
+/**
+ * This file stores a server's watch tables as immutable maps from a path to the connections that watch it, and provides
+ * functions to read and update them.
+ */
 import { changedMap } from '../notation/changed-map.js'
 
 /** A client's connection, numbered by the caller. */
@@ -7,12 +10,16 @@ export type ConnectionId = number
 /** How a watch behaves when it fires (WATCHER-11). */
 export type Mode = 'standard' | 'persistent' | 'persistentRecursive'
 
-/** One table: for each watched path, compared byte by byte (WATCHER-14), the connections that watch it, each with its mode. */
+/**
+ * One watch table. It maps each watched path to the connections that watch it, and each of those to the mode of its watch.
+ * Paths are compared byte by byte (WATCHER-14).
+ */
 export type WatchTable = ReadonlyMap<string, ReadonlyMap<ConnectionId, Mode>>
 
 /**
- * A server's tables (WATCHER-10). They contain its connections' watches, and belong to neither tree nor log (WATCHER-13).
- * A table that is absent is empty. Apache 3.8 has only the first two, with watches of every mode.
+ * A server's watch tables (WATCHER-10). They contain the watches of its own connections, and are part of neither the tree nor
+ * the log (WATCHER-13). A missing table counts as empty. Apache 3.8 has only the first two tables, and stores watches of
+ * every mode in them.
  */
 export interface Watches {
   readonly data: WatchTable

@@ -1,9 +1,9 @@
 /**
- * Invariants of the watch tables, for every reachable state and every step.
- * Each `statement` has a rule's id, a name, and a predicate that must hold. A standard watch is a one-time watch.
+ * This file contains the invariants of the watch tables, which must hold in every reachable state and for every transition.
+ * Each `statement` consists of a rule's id, a name, and a predicate that must hold. A standard watch is a one-time watch.
  *
- * `waitsFor` tells which table a change fires: a deletion fires both, a change of children the child table, and any other
- * change the data table. A `Fired` is a notification with its connection.
+ * `waitsFor` tells which table a change fires. A deletion fires both tables, a change of children fires the child table, and
+ * any other change fires the data table. A `Fired` is a notification together with the connection that receives it.
  */
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'
@@ -22,7 +22,10 @@ export type FiringInvariant = Invariant<
   [before: Watches, change: Change, after: Watches, told: readonly Fired[]]
 >
 
-/** An invariant of a client that has reconnected: the changes that its watches missed, and its notifications. */
+/**
+ * An invariant of a client that has reconnected. It compares the changes that the client's watches missed with the
+ * notifications that the client received.
+ */
 export type ReturnInvariant = Invariant<[missed: readonly Change[], told: readonly Fired[]]>
 
 const tables = (watches: Watches) => tableNames.map((name) => tableIn(watches, name))
@@ -83,7 +86,10 @@ export const firingInvariants: readonly FiringInvariant[] = [
   ),
 ]
 
-/** An invariant of any step of one connection's watches on one path, whichever event makes them notify. */
+/**
+ * This invariant applies to every transition of one connection's watches on one path, whichever event caused the
+ * notification.
+ */
 export const usedUpByNotifying = statement<[before: Modes, after: Modes, told: readonly number[]]>(
   'WATCHER-80',
   'a standard watch that has notified is gone',
@@ -95,8 +101,8 @@ export const usedUpByNotifying = statement<[before: Modes, after: Modes, told: r
 )
 
 /**
- * Invariants of a watch that the server has dropped, although its client still has it by the machine `watchLife`. `told` are
- * the step's notifications to that client about that path.
+ * These invariants apply when the server has dropped a watch that the client, according to the machine `watchLife`, still
+ * has. `told` lists the notifications about that path which the client received in the same transition.
  */
 export const dropInvariants: readonly Invariant<[mode: Mode, told: readonly number[]]>[] = [
   statement(

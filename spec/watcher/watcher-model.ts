@@ -1,14 +1,16 @@
 /**
- * All watches of a server, as pure functions for requests and for changes of znodes. They return the new tables, the
- * notifications in order, the error, and the id of the rule that decided.
- * The parameter `effect` is the step function for one connection's watches on one path. It takes their `modes` (the
- * watch in each table) and an event. It returns the new modes, and in `tells` the event types to notify. Each release has its
- * own (`effectFor`), which steps the machine `watchLife`. The default, `effectOf`, is the tables of Apache 3.8 alone,
- * which programs and traces without a release expect.
+ * This file models all watches of a server, with pure functions for requests and for changes of znodes. Each function returns
+ * the new tables, the notifications in order, the error, and the id of the rule that decided the result. Tables are
+ * immutable, and an update that changes nothing returns the same object.
+ *
+ * The parameter `effect` is the function that applies an event to one connection's watches on one path. It takes their
+ * `modes` (the watch in each table) and the event. It returns the new modes, and in `tells` the types of the notifications to
+ * send. `effectFor` returns this function for a given release, and that function also runs the machine `watchLife`. The
+ * default, `effectOf`, uses only the tables of Apache 3.8, because programs and traces that don't specify a release expect
+ * that.
  *
  * Apache 3.8 stores a persistent or recursive watch in two "halves", a data watch and a child watch, which a client can
- * remove separately. `splitModes`, `removeHalf` and `resetHalves` imitate that on the tables of 3.9. Tables are immutable,
- * and an update that changes nothing returns the same object.
+ * remove separately. `splitModes`, `removeHalf` and `resetHalves` imitate that on the tables of 3.9.
  */
 import {
   AddWatchMode,
@@ -60,7 +62,7 @@ export interface Watched {
   readonly err: number
   /** The rule that decided. */
   readonly rule: string
-  /** Whether a notification was withheld for lack of READ. Absent if the step had no {@link MayRead}. */
+  /** Whether a notification was withheld because the client lacks READ. It is missing if no {@link MayRead} was passed. */
   readonly hasWithheld?: boolean
 }
 
@@ -74,8 +76,9 @@ export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: 
 export type WatchingRead = Extract<Request, { watch: boolean }>
 
 /**
- * `keepsWatchesByMode` selects the four tables of 3.9. The other two make such a server compatible with clients of 3.8:
- * `findsAnyWatch` reports success wherever 3.8 does, and `removesHalves` also removes what 3.8 does (`watch-halves.ts`).
+ * `keepsWatchesByMode` selects the four tables of 3.9. The other two settings make such a server compatible with clients of
+ * 3.8. With `findsAnyWatch`, a request succeeds wherever it would in 3.8. With `removesHalves`, it also removes what 3.8
+ * would remove (see `watch-halves.ts`).
  */
 export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch' | 'removesHalves'>
 
@@ -85,7 +88,7 @@ const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, Wa
 const inFourTables = new WatchLives(standardLife, watchesEffect)
 const inTwoTables = new WatchLives(standardLife, effectOf)
 
-/** The step function of a release: 3.9 or 3.8. */
+/** Returns the function that applies an event to a connection's watches, for Apache 3.9 or 3.8 as the settings select. */
 export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
   (keepsWatchesByMode === true ? inFourTables : inTwoTables).effect
 
@@ -156,8 +159,8 @@ const changes = {
 } as const
 
 /**
- * The notifications of a change, and the tables without the watches that it uses up (WATCHER-34 to WATCHER-37), even those of
- * clients that may not be notified (WATCHER-39).
+ * Returns the notifications that a change causes, and the tables without the one-time watches that it has fired (WATCHER-34
+ * to WATCHER-37). Such a watch is removed even if its client lacks the permission to be notified (WATCHER-39).
  */
 export function fire(
   watches: Watches,
@@ -173,7 +176,7 @@ export function fire(
   for (const at of withAncestors(path)) {
     const event = { type: changes[type], at: at === path ? 'here' : 'below' } as const
     for (const connection of watchersOf(watches, at)) {
-      // A watch that has lost its half for this kind of change is `skipped`: it doesn't fire, and stays as it is.
+      // A watch is `skipped` if the client has removed the half that this kind of change would fire. It stays as it is.
       const { reached, skipped } = splitModes(next, at, connection, { type })
       const withRead = effect(reached, event)
       const { modes, tells } =
@@ -255,15 +258,16 @@ export function removeWatches(
       ? removeHalf(watches, path, connection, type === WatcherType.data ? 'data' : 'child')
       : watches
   if (halved === watches) return refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
-  // There is such a half, so the request succeeds. With `findsAnyWatch` alone, the watch stays whole nevertheless.
+  // Such a half exists, so the request succeeds. Without `removesHalves`, however, the watch stays intact.
   return removesHalves === true
     ? { ...after, watches: halved, rule: 'WATCHER-54' }
     : unchanged(watches, 'WATCHER-53')
 }
 
 /**
- * `setWatches` and `setWatches2`: restores a reconnected client's watches, or notifies it of what it has missed (WATCHER-60 to
- * WATCHER-66), and nobody else (WATCHER-65). The lists are processed in order: data, exist, child, persistent, recursive.
+ * Handles `setWatches` and `setWatches2`, which restore a reconnected client's watches, or notify it of the changes that it
+ * has missed (WATCHER-60 to WATCHER-66). No other client is notified (WATCHER-65). The lists are processed in the order data,
+ * exist, child, persistent, recursive.
  */
 export function setWatches(
   watches: Watches,

@@ -1,11 +1,11 @@
 /**
- * An abstract Zab for the model of sessions: the leader assigns zxids to transactions, and every server applies them in that
- * order.
+ * This is a simplified Zab for the model of sessions. The leader assigns zxids to transactions, and every server applies them
+ * in that order.
  */
 import type { SessionId } from '../../vocabulary/index.js'
 import type { EnsembleMember } from './ensemble-member.js'
 
-/** Called when a transaction is committed. It returns what each server does when it applies the transaction. */
+/** Called when a transaction is committed. It returns a function that each server then runs to apply the transaction. */
 type Commit = () => (server: EnsembleMember) => void
 
 export class EnsembleLog {

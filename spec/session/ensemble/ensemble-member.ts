@@ -1,9 +1,9 @@
 /**
- * One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied.
- * Tests run this model beside a real ensemble, and compare what the clients receive.
+ * This class is one server in the model of sessions. It tracks the server's connections, the order of their replies, and the
+ * transactions that it has applied. Tests run this model alongside a real ensemble, and compare what the clients receive.
  *
  * `SessionRequests` and `SessionEnsemble` drive this class, and write its public fields. They apply transactions to `data`,
- * fill `heard` and `confirmed`, set `mode`, and start a lag by giving the server an `inbox`.
+ * fill `heard` and `confirmed`, set `mode`, and make the server lag by giving it an `inbox`.
  */
 import { passwordOf } from '../password.js'
 import { type ConnectResponse, ErrorCode, type SessionId } from '../../vocabulary/index.js'
@@ -38,18 +38,24 @@ interface UnansweredRequest {
 }
 
 export class EnsembleMember {
-  /** The applied transactions: the last zxid, the sessions with the timeouts of their creation, and the znodes with their owners. */
+  /**
+   * The state that the applied transactions have produced. It holds the last zxid, each session with its original timeout,
+   * and each znode with its owner.
+   */
   data = { zxid: 0n, sessions: new Map<SessionId, number>(), znodes: new Map<string, SessionId>() }
   mode: 'down' | 'serving' | 'readOnly' = 'down'
   /** SESSION-80: the one connection of each session here. */
   readonly attached = new Map<SessionId, MemberConnection>()
   /** BROADCAST-59: the sessions touched here since the last report to the leader, with their timeouts. */
   readonly heard = new Map<SessionId, number>()
-  /** SESSION-53: the sessions that the leader has confirmed, whether or not their creation is applied here. */
+  /**
+   * SESSION-53: the sessions that the leader has confirmed to be alive, even if this server hasn't applied their creation
+   * yet.
+   */
   readonly confirmed = new Set<SessionId>()
   /**
-   * The leader's messages that wait while the server lags, each as the function that handles it; undefined if it doesn't
-   * lag.
+   * While the server lags, the leader's messages wait here, each stored as the function that handles it. The field is
+   * undefined if the server doesn't lag.
    */
   inbox: (() => void)[] | undefined
   /** Each session's unanswered requests, oldest first. */
@@ -75,8 +81,9 @@ export class EnsembleMember {
     if (creatorOf(id) !== this.sid) throw new RangeError(`${which} names another server`)
     if (this.lastIdSinceStart !== undefined && id !== this.lastIdSinceStart + 1n)
       throw new RangeError(`${which} isn't the next one`)
-    // With a clock that was set back, only the disk tells a server which ids it has used. After losing it, the server skips
-    // the ids of the living sessions, but doesn't save that skip. So from then on, every start need only exceed those ids.
+    // If the clock was set back, only the disk tells a server which ids it has used. A server that has lost its disk skips
+    // the ids of the live sessions, but doesn't record that it did. So after a lost disk, the model only requires new ids to
+    // exceed those of the live sessions.
     const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.lastIdEver])]
     if (taken.some((other) => creatorOf(other) === this.sid && other >= id))
       throw new RangeError(`${which} isn't after all earlier ones`)
@@ -108,8 +115,8 @@ export class EnsembleMember {
   }
 
   /**
-   * SESSION-42: refuses a handshake, which the client reports as an expired session. Id, timeout and password of the
-   * response are all zeros.
+   * SESSION-42: refuses a handshake, which the client reports as an expired session. The id, timeout and password in the
+   * response are all zero.
    */
   refuse(connection: MemberConnection): void {
     this.respond(connection, 0n, 0, new Uint8Array(16))
@@ -124,7 +131,7 @@ export class EnsembleMember {
     this.onClosed(connection)
   }
 
-  /** SERVICE-11: queues a request. The requests of a session are answered in order, also across its connections. */
+  /** SERVICE-11: queues a request. A session's requests are answered in order, even if they arrived on different connections. */
   take(request: UnansweredRequest): void {
     const { session } = request.connection
     this.queues.set(session, [...(this.queues.get(session) ?? []), request])

@@ -1,6 +1,6 @@
 /**
- * The steps that a test applies both to the model of sessions and to a real ensemble: clients' actions, ticks, and injected
- * faults.
+ * These are the inputs ("steps") that a test applies both to the model of sessions and to a real ensemble. They are clients'
+ * actions, clock ticks and injected faults.
  */
 import type { ConnectRequest } from '../../vocabulary/index.js'
 
@@ -11,7 +11,7 @@ export type SessionKind = 'global' | 'local' | 'upgraded'
 export type RequestKind = 'read' | 'auth' | 'write' | 'own' | 'ownInMulti' | 'lock' | 'close'
 
 export type Fault =
-  /** No disk finishes an fsync until `commit`, so transactions are ordered but don't take effect. */
+  /** After `hold`, no disk finishes an fsync until `commit`, so transactions get zxids but don't take effect. */
   | { readonly type: 'hold' | 'commit' }
   /** A learner receives nothing from its leader until `catchUp`. It still forwards requests. */
   | { readonly type: 'lag'; readonly server: number }
@@ -19,11 +19,11 @@ export type Fault =
   /** A learner restarts, which takes a tick. */
   | { readonly type: 'restart'; readonly server: number; readonly losesDisk: boolean }
   /**
-   * The leader crashes, and a tick later `server` leads if no vote is better. With `keepsHeld`, the transactions that `hold`
-   * has stalled are in all logs; otherwise they are in none.
+   * The leader crashes. A tick later `server` leads, unless another server has a better vote. With `keepsHeld`, the
+   * transactions that `hold` has stalled are in every server's log. Without it, they are lost.
    */
   | { readonly type: 'elect'; readonly server: number; readonly keepsHeld: boolean }
-  /** All servers but this learner crash, and it becomes read-only until `elect`. */
+  /** All servers except this learner crash. The learner then serves in read-only mode until the next `elect`. */
   | { readonly type: 'loseQuorum'; readonly server: number }
   /** The wall clocks jump, which must not affect any timeout. */
   | { readonly type: 'setClocks'; readonly hours: number }

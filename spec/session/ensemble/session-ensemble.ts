@@ -1,13 +1,14 @@
 /**
- * A model of many sessions on three servers. A test applies the same steps to it and to a real ensemble, and compares
- * transactions and replies. This class adds time and faults to the request handling of `SessionRequests`.
+ * This class models many sessions on three servers. A test applies the same inputs to it and to a real ensemble, and compares
+ * the transactions and replies. The class adds time and faults to the request handling of `SessionRequests`.
  *
- * It inherits `sessions`, `servers`, `leader`, `log` and `now`. A session's `step…` methods advance its state machines, and
- * return the names of the actions taken. A learner has an `inbox` only while it lags. The fault `hold` stalls all commits.
+ * It inherits `sessions`, `servers`, `leader`, `log` and `now`. A learner has an `inbox` only while it lags. The fault `hold`
+ * stalls all commits. Requests only queue their transactions in `log`, and `perform` commits them before it returns.
  *
- * `step` runs the session's life, and `stepLocal` its time as a local session. `stepServer` runs one server's view of it,
- * which is the leader's unless a sid is given. `session.parts` holds these views. Requests only queue their transactions in
- * `log`, and `perform` commits them at its end.
+ * A session's `step…` methods send an event to one of its state machines, and return the names of the resulting actions.
+ * `step` runs the machine for the session's life, and `stepLocal` the machine for a local session. `stepServer` runs the
+ * machine for one server's view of the session, which is the leader's view unless a sid is given. `session.parts` holds these
+ * views.
  */
 import { negotiate } from '../timeouts.js'
 import type { SessionId } from '../../vocabulary/index.js'
@@ -20,7 +21,10 @@ import { SessionRequests } from './session-requests.js'
 interface Choices {
   /** The id of a new session. */
   readonly granted: SessionId
-  /** The session of each real transaction in this step. It fixes the order of sessions that expire in the same tick. */
+  /**
+   * The session id of each transaction that the real ensemble made for this input. The model uses it to order the sessions
+   * that expire in the same tick.
+   */
   readonly ordered: readonly SessionId[]
   /** The winner of the last election. */
   readonly leader: number
@@ -58,7 +62,10 @@ export class SessionEnsemble extends SessionRequests {
     this.log.commit()
   }
 
-  /** SESSION-53: a learner may list a session that its leader has confirmed before the creation arrives. */
+  /**
+   * SESSION-53: whether a learner may or may not list a session. That is the case if the leader has confirmed the session,
+   * but the learner hasn't applied its creation yet.
+   */
   isUncertain(sid: number, session: SessionId): boolean {
     const { confirmed, data } = this.server(sid)
     return confirmed.has(session) && !data.sessions.has(session)
@@ -132,13 +139,15 @@ export class SessionEnsemble extends SessionRequests {
   }
 
   /**
-   * Replaces the leader. With `keepsHeld`, the stalled transactions commit. Otherwise all servers crash, and lose them.
-   * `sessions` is then rebuilt from the new leader's data: `recover` sends each session NEW_LEADER, and adds it again.
+   * Replaces the leader. With `keepsHeld`, the stalled transactions are committed. Without it, all servers crash and lose
+   * them. `sessions` is then rebuilt from the new leader's data, by `recover`, which sends NEW_LEADER to each session and
+   * adds it again.
    */
   private elect(leader: EnsembleMember, keepsHeld: boolean): void {
     const known = new Map(this.sessions)
-    // `leave` closes all connections, which sends DISCONNECT to those of their sessions that are in `sessions`. The
-    // connected global sessions are removed first, so that they stay attached. That tests that NEW_LEADER detaches them.
+    // `leave` closes all connections, and sends DISCONNECT to each affected session that is still in `sessions`. The
+    // connected global sessions are removed from that map first, so that they stay attached. This lets the test check that
+    // NEW_LEADER detaches them.
     for (const { id, state, localState } of known.values())
       if (state === 'attached' && localState === undefined) this.sessions.delete(id)
     for (const server of this.servers)
@@ -151,7 +160,10 @@ export class SessionEnsemble extends SessionRequests {
     for (const [id, timeOut] of leader.data.sessions) this.recover(known.get(id)!, timeOut)
   }
 
-  /** A server's role ends, and so do its local sessions (SESSION-93), unless their upgrade survives in the log (SESSION-98). */
+  /**
+   * Ends a server's role. Its local sessions end too (SESSION-93), except those whose upgrade to a global session survives in
+   * the log (SESSION-98).
+   */
   private leave(
     server: EnsembleMember,
     how: Parameters<EnsembleMember['leave']>[0],

@@ -1,12 +1,14 @@
 /**
- * Handshakes, requests and expiry in the model of an ensemble's sessions, which tests compare with real servers.
- * Three machines decide: `step` runs a session's life, `stepLocal` a local session, and `stepServer` one server's view. Each
- * returns names of actions, which this class performs. To "renew" is to reconnect to a session, to "welcome" is to accept a
- * handshake, to "order" is to propose a transaction, and to "own" is to create an ephemeral znode.
+ * This class handles handshakes, requests and expiry in the model of an ensemble's sessions, which tests compare with real
+ * servers. Three machines make the decisions. `step` runs the machine for a session's life, `stepLocal` the one for a local
+ * session, and `stepServer` the one for a server's view of the session. Each returns the names of actions, which this class
+ * performs. To "renew" is to reconnect to a session, to "welcome" is to accept a handshake, to "order" is to propose a
+ * transaction, and to "own" is to create an ephemeral znode.
  *
- * `stepLocal` returns undefined for a global session. `server.take` queues a request for its reply. `log.order` gets a
- * function that runs once at the commit, and returns another, which each server runs to apply the transaction. The request
- * kind `write` creates a persistent znode; `own`, `ownInMulti` and `lock` create ephemeral ones.
+ * `stepLocal` returns undefined for a global session. `server.take` queues a request until it can be answered. `log.order`
+ * takes a function that runs once, at the commit. That function returns a second one, which each server runs to apply the
+ * transaction. The request kind `write` creates a persistent znode, while `own`, `ownInMulti` and `lock` create ephemeral
+ * znodes.
  */
 import { passwordOf } from '../password.js'
 import type { SessionSettings } from '../timeouts.js'
@@ -54,7 +56,10 @@ export class SessionRequests {
     else this.write(connection, session, { kind, number: xid })
   }
 
-  /** Whether a connection's server knows that the session's end is decided. A learner finds out when it applies the end. */
+  /**
+   * Whether a connection's server knows that its session is closing. A learner finds out only when it applies the
+   * closeSession.
+   */
   isEnding({ server, session: id }: MemberConnection): boolean {
     const session = this.sessions.get(id)!
     return session.state === 'closing' && (session.isLocal || server === this.leader)
@@ -94,7 +99,10 @@ export class SessionRequests {
     else if (session.step({ type: 'CREATED' }).includes('welcome')) server.welcome(connection)
   }
 
-  /** Handles a reconnection. It is decided at once, but a lagging learner answers only when the leader's reply reaches it. */
+  /**
+   * Handles a reconnection. The model decides the result at once, but a lagging learner sends it to the client only when the
+   * leader's reply arrives.
+   */
   private renew(connection: MemberConnection, request: ConnectRequest): void {
     const { server } = connection
     const { sessionId: id } = request
@@ -103,8 +111,9 @@ export class SessionRequests {
     const isOwnLocal = session?.isLocal === true && creatorOf(id) === server.sid && session.state !== 'ended'
     const asksLeader = isPasswordRight && !isOwnLocal && server !== this.leader && server.mode === 'serving' // SESSION-53
     const earlier = server.attached.get(id)
-    // SESSION-44: a server closes its earlier connection of the session. The session's machine decides that only for the
-    // latest connection. If the client went from server A to B and returns, A may still have an older one.
+    // SESSION-44: a server closes its earlier connection of the session. The session's machine only knows about the latest
+    // connection. If the client moved from server A to B and now returns, A may still have an older connection, which must be
+    // closed here.
     const isUnknownToMachine = earlier?.number !== session?.connection
     const actions =
       session === undefined ? [] : this.decideRenewal(session, connection, request, isPasswordRight)
@@ -131,7 +140,10 @@ export class SessionRequests {
     return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
   }
 
-  /** Steps the session's machines for a reconnection, and returns their actions. Without `welcome`, the client is refused. */
+  /**
+   * Sends a reconnection to the session's machines, and returns their actions. The client is refused unless they include
+   * `welcome`.
+   */
   private decideRenewal(
     session: TrackedSession,
     { server, number }: MemberConnection,
@@ -146,14 +158,18 @@ export class SessionRequests {
     if (isRefusedAsLocal) return localActions
     // Only the server that created a local session knows it.
     if (localActions === undefined && session.isLocal && !isAtCreator) return [] // SESSION-92
-    // SESSION-53: a server checks the password itself, so a wrong one doesn't reach a connection elsewhere.
+    // SESSION-53: each server checks passwords itself, so a wrong one can't affect the session's connection on another
+    // server.
     const isElsewhere =
       session.connection !== null && server.attached.get(session.id)?.number !== session.connection
     if (!isPasswordRight && isElsewhere) return []
     return session.step({ type: 'RENEW', passwd, asked, connection: number, now: this.now })
   }
 
-  /** SESSION-31, SESSION-91: a learner's touch of a global session counts when the leader gets its report. */
+  /**
+   * SESSION-31, SESSION-91: records a client's activity. If a learner sees activity of a global session, the timeout restarts
+   * only when the leader receives that learner's report.
+   */
   private touch({ server, timeOut }: MemberConnection, session: TrackedSession): void {
     if (
       session.isLocal ||
@@ -180,7 +196,7 @@ export class SessionRequests {
       this.orderCreation(session, connection)
     }
     let err = this.errorOf(session, server, isEphemeral)
-    // A multi through a learner keeps SessionExpired, the error of a leader that doesn't know the session.
+    // A multi that comes through a learner still fails with SessionExpired, because the leader doesn't know the session.
     if (actions?.includes('refuseToOwn') && (kind !== 'ownInMulti' || server === this.leader))
       err = ErrorCode.EphemeralOnLocalSession // SESSION-97
     server.take({ connection, xid, isWrite: true })
@@ -196,8 +212,9 @@ export class SessionRequests {
   }
 
   /**
-   * The leader's session check for a write (SESSION-51). It accepts an unknown session that may be local to another
-   * server (SESSION-95). Such a session gets no ephemeral, because no closeSession transaction would delete it (SESSION-99).
+   * Returns the result of the leader's session check for a write (SESSION-51). The leader accepts an unknown session if it
+   * may be a local session of another server (SESSION-95). Such a session may not create an ephemeral znode, because no
+   * closeSession transaction would delete that znode (SESSION-99).
    */
   private errorOf(session: TrackedSession, { sid }: EnsembleMember, wantsToOwn: boolean): number {
     if (!session.isLocal && session.state !== 'ended') return session.check(sid)

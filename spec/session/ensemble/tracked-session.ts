@@ -1,7 +1,7 @@
 /**
- * One session in the model of an ensemble. It holds the states of three machines: the session's life (`step`), its time as a
- * local session (`stepLocal`), and each server's view of it (`stepServer`). Each step returns the names of the machine's
- * actions, which `session-requests.ts` performs.
+ * This class is one session in the model of an ensemble. It holds the states of three machines, for the session's life
+ * (`step`), its time as a local session (`stepLocal`), and each server's view of it (`stepServer`). Each of these methods
+ * sends an event to its machine, and returns the names of the resulting actions, which `session-requests.ts` performs.
  */
 import { type AnyStateMachine, initialTransition, type SnapshotFrom, transition } from 'xstate'
 import { type LocalSessionEvents, localSessionMachine } from '../local-session-machine.js'
@@ -92,8 +92,9 @@ export class TrackedSession {
   }
 
   /**
-   * SESSION-26: restarts the timeout. `timeOut` is that of the request's connection, which may not be the session's newest.
-   * The machine has no event for that, so its context is overwritten first.
+   * SESSION-26: restarts the timeout. `timeOut` is the timeout of the connection that carried the request, which may not be
+   * the session's newest connection. The machine has no event that changes the timeout, so this method overwrites its context
+   * first.
    */
   touch(timeOut: number, now: number): void {
     this.life = sessionMachine.resolveState({ value: this.state, context: { ...this.life.context, timeOut } })
@@ -101,7 +102,7 @@ export class TrackedSession {
   }
 
   /**
-   * SESSION-51: steps the leader's view with a write, and returns the write's error code.
+   * SESSION-51: sends a write to the machine for the leader's view of the session, and returns the write's error code.
    * @param through the sid of the server that has received the write from the client
    */
   check(through: number): number {

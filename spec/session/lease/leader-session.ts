@@ -1,6 +1,7 @@
 /**
- * The machine `session` at a leader of the model `lease`, with its invariants. The machine counts in milliseconds. The model's
- * timers count half ticks and are relative, so the machine's clock always shows `now`.
+ * This file runs the machine `session` on a leader of the model `lease`, and checks its invariants. The machine counts in
+ * milliseconds, while the model's timers count half ticks relative to the present. So the machine is always given the same
+ * time, `now`, and deadlines are converted relative to it.
  */
 import { passwordOf } from '../password.js'
 import { sessionInvariants, type Sessions, sessionStepInvariants } from '../session-invariants.js'
@@ -9,20 +10,21 @@ import { maxExpiryDelay } from './lease-invariants.js'
 import type { LeaderSession, MachineState, StepMachine, Taken } from './lease-world.js'
 
 const halfTick = 1000
-/** The middle of a tick, so a deadline is rounded up by half a tick (SESSION-30). */
+/** The machine's fixed time. It lies in the middle of a tick, so deadlines are rounded up by half a tick (SESSION-30). */
 export const now = 1001 * halfTick
 const id = 1n
 const passwd = passwordOf(id)
 
-// SESSION-31: a real leader checks for expiry once a tick, at an unknown phase. The model covers every phase by checking with
-// a shifted clock: a session may expire half a tick before its `expiresIn` reaches 0, and must expire half a tick after.
+// SESSION-31: a real leader checks for expiry once a tick, but it is unknown when within the tick. The model covers every
+// possibility by checking with a shifted clock. A session may expire half a tick before its `expiresIn` reaches 0, and must
+// expire half a tick after that.
 export const earliestExpiry = { type: 'CHECK_EXPIRY', now: now + halfTick } as const
 export const latestExpiry = { type: 'CHECK_EXPIRY', now: now - halfTick } as const
 
 export const isAlive = (session: Pick<LeaderSession, 'value'> | null): boolean =>
   session !== null && !/^(closing|ended)(\.|$)/.test(session.value)
 
-/** Half a tick later. Both counters are clamped, so that the number of states stays finite. */
+/** Advances a session's timers by half a tick. Both counters are clamped, so that the number of states stays finite. */
 export const aged = (session: LeaderSession): LeaderSession => ({
   ...session,
   expiresIn: Math.max(-maxExpiryDelay, session.expiresIn - 1),
@@ -85,7 +87,8 @@ export class SessionLife {
   }
 
   private checkState(session: LeaderSession, { type }: SessionEvents, isHeard: boolean) {
-    // Only a new deadline is in phase with the clock. A new leader's deadline is the subject of SESSION-72.
+    // The rounding of a deadline can only be checked right after it is set, because the machine's clock is fixed. The
+    // deadline that a new leader sets is not checked if a variant replaces SESSION-72.
     const checksDeadline = isHeard && !(type === 'NEW_LEADER' && this.replaced.includes('SESSION-72'))
     const seen = [asSessions(session), this.first.context.settings, heard(session)] as const
     return sessionInvariants.filter(

@@ -1,8 +1,8 @@
 /**
- * The invariants of one session on three servers (`lease-world.ts`). Each `broken` returns a description of the violation, or
- * null.
- * A lease is the time for which a lock's holder assumes that its session is alive. `misjudged` records a leader's wrong
- * decision, and `deadFor` how long a healthy leader has had to expire a dead client. Times are in half ticks.
+ * This file contains the invariants of the model of one session on three servers (`lease-world.ts`). Each `broken` function
+ * returns a description of the violation, or null. A lease is the time for which a lock's holder assumes that its session is
+ * alive. `misjudged` records a leader's wrong decision. `deadFor` records how much time a healthy leader has had to expire a
+ * dead client's session. Times are in half ticks.
  */
 import type { Invariant } from '../../notation/invariant.js'
 import { sessionInvariants, sessionStepInvariants } from '../session-invariants.js'

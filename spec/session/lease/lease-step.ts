@@ -1,13 +1,13 @@
 /**
- * The next-state function of the model in `lease-world.ts`: one session on three servers, with time in half ticks. It sends
- * events to three machines, and performs the actions that they name. The machines are the client's lease (how long it trusts
- * its session), each server's view of the session, and the session's life at the leader.
+ * This is the next-state function of the model in `lease-world.ts`, which has one session on three servers and counts time in
+ * half ticks. It sends events to three machines, and performs the actions that they return. The machines describe the
+ * client's lease (how long it trusts its session), each server's view of the session, and the session's life on the leader.
  * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others.
  *
- * A packet `isCurrent` if the client still waits for its result. A leader's `log` has no transactions: for each uncommitted one,
- * it holds the reply that the commit will send. `misjudged` records a leader's wrong decision for the invariants.
- * A connection is "healthy" if its server has been in the quorum ever since the handshake. `healthyServer` returns that server
- * once it has accepted the client, and otherwise null.
+ * A packet `isCurrent` if the client is still waiting for its result. A leader's `log` doesn't store the transactions
+ * themselves. For each uncommitted transaction, it stores the reply that the commit will send. `misjudged` records a leader's
+ * wrong decision, so that the invariants can report it. A connection is "healthy" if its server has been in the quorum ever
+ * since the handshake. `healthyServer` returns that server once it has accepted the client, and otherwise null.
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
@@ -49,10 +49,16 @@ const packet = (type: Packet['type'], isCurrent = false): Packet => ({ type, isC
 /** A packet that the client waits for. */
 const reply = (type: Packet['type']): Packet => packet(type, true)
 
-/** Restarts `deadFor`, the time that the leader has had to expire a dead client. It stays null while the client lives. */
+/**
+ * Restarts `deadFor`, the time that the leader has had to expire a dead client's session. It stays null while the client is
+ * alive.
+ */
 const restarted = (deadFor: number | null): number | null => (deadFor === null ? null : 0)
 
-/** Takes one step. Worlds are immutable: `world` is the state before `take`, and the successor afterwards. */
+/**
+ * Computes one transition of the model. The states themselves are immutable. The field `world` holds the old state until
+ * `take` is called, and the next state afterwards.
+ */
 export class LeaseStepper {
   /** The transitions of all machines, in their order. */
   readonly taken: Taken[] = []
@@ -130,7 +136,8 @@ export class LeaseStepper {
       const kind = ({ sendPing: 'read', sendSync: 'sync', sendWrite: 'write' } as const)[action]
       const { connection } = this.world
       if (kind === undefined || connection === null || connection.state === 'handshake') continue
-      // SERVICE-11: a ping's answer would wait behind that of an earlier request, so it brings no news.
+      // SERVICE-11: if an earlier request is unanswered, a ping's reply would queue behind it, so the client doesn't wait for
+      // it.
       const isCurrent = kind !== 'read' || connection.state === 'open'
       this.set({ connection: { ...connection, state: 'waiting' } })
       this.transmit('request', kind, isCurrent)
@@ -142,7 +149,10 @@ export class LeaseStepper {
     this.transmit('reply', type)
   }
 
-  /** A stalled link loses the pings that the client doesn't wait for. That is the worst case: they could only prolong the session. */
+  /**
+   * Sends a message between the client and its server. A stalled link loses the pings that the client isn't waiting for. That
+   * is the worst case, because delivering them could only prolong the session.
+   */
   private transmit(direction: Direction, message: Message, isCurrent = true): void {
     const connection = this.world.connection!
     if (connection.stalled !== null) return
@@ -249,14 +259,20 @@ export class LeaseStepper {
 
   // A leader's session and log
 
-  /** A handshake also moves the session to its connection, which may have ended meanwhile. */
+  /**
+   * Restarts the session's timeout. A handshake also attaches the session to the new connection, which is detached again at
+   * once if the client has disconnected in the meantime.
+   */
   private touch(leader: Sid, { type }: SessionServerEvent, from: Sid): void {
     if (type !== 'HANDSHAKE' && type !== 'REVALIDATE') return this.stepSession(leader, { type: 'TOUCH', now })
     this.stepSession(leader, this.machines.session.handshake(from))
     if (this.world.connection === null) this.stepSession(leader, { type: 'DISCONNECT' })
   }
 
-  /** If a variant's state ignores the new leader, the session starts again as its createSession has left it. */
+  /**
+   * Tells the session about its new leader. If a variant of the machine ignores that event, the session is reset to the state
+   * that it had right after its createSession.
+   */
   private restartTimeout(leader: Sid): void {
     const before = this.world
     this.stepSession(leader, this.machines.session.newLeader())
@@ -268,7 +284,7 @@ export class LeaseStepper {
     const { session } = this.server(sid)
     const after = session && this.machines.session.step(session, event)
     if (after === null) return
-    // The servers' machines answer the client, so the session has only this effect.
+    // The servers' machines already answer the client, so this is the only action of the session's machine that is performed.
     const actions = after.transition.actions.filter((action) => action === 'orderCloseSession')
     this.taken.push({ actions, rules: after.transition.rules })
     this.update(sid, { session: after.session })
@@ -311,7 +327,10 @@ export class LeaseStepper {
     this.receive(sid, first!)
   }
 
-  /** Handles a packet between `follower` and its leader, in either direction. For its own client, a leader is both ends. */
+  /**
+   * Handles a packet between `follower` and its leader, in either direction. For a client of the leader itself, the leader is
+   * both the sender and the receiver.
+   */
   private receive(follower: Sid, { type, isCurrent }: Packet): void {
     const leader = this.server(follower).leader ?? follower
     switch (type) {
@@ -346,8 +365,8 @@ export class LeaseStepper {
 
   private passTime(): void {
     const { deadFor, hasEnded, leader, cut } = this.world
-    // SESSION-57 limits the time to expire a dead client. That time runs only while the leader has a quorum, and no
-    // follower is cut off: its late report could restart the session's timeout.
+    // SESSION-57 limits the time that it may take to expire a dead client's session. That time runs only while the leader has
+    // a quorum and no follower is cut off, because a late report from such a follower could restart the session's timeout.
     const isUndisturbed = hasQuorum(this.world, leader) && (cut === null || this.server(cut).leader === null)
     if (deadFor !== null && !hasEnded) this.set({ deadFor: isUndisturbed ? deadFor + 1 : 0 })
     this.stepClient('HALF_TICK')
@@ -370,11 +389,14 @@ export class LeaseStepper {
     this.stepServer(sid, { type: 'HALF_TICK', hearsQuorum: hasQuorum(this.world, sid) })
   }
 
-  /** BROADCAST-59: the leader pings a follower. A delay matters only at the client's server, so the others get theirs at once. */
+  /**
+   * BROADCAST-59: the leader pings a follower. A delay matters only on the client's server, so other followers receive their
+   * PING at once.
+   */
   private ping(sid: Sid): void {
     const { down } = this.server(sid)
     const isCut = !isLinked(this.world, sid)
-    // The PINGs that a cut holds back arrive together, so one stands for all.
+    // The PINGs that a partition holds back would all arrive together, so it is enough to queue one.
     if (isCut && down.at(-1)?.type === 'PING') return
     if (isCut || sid === this.world.connection?.sid) this.send(sid, 'down', packet('PING'))
     else this.receive(sid, packet('PING'))

@@ -1,8 +1,8 @@
 /**
- * One session on three servers, in discrete time: the state, and the steps that it allows. Time passes in half ticks, and every
- * timer is relative, so the states are finite. Broadcast is abstract: the leader has a log, which a quorum commits.
- * The model checks that a session never ends during its client's lease: the time for which the client assumes that it holds a
- * lock.
+ * This file defines the state and the possible actions of a model of one session on three servers. Time passes in half ticks,
+ * and every timer is relative to the present, so the number of states is finite. Broadcast is simplified to a log on the
+ * leader, which a quorum commits. The model checks that a session never ends during its client's lease, which is the time for
+ * which the client assumes that it holds a lock.
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
@@ -48,8 +48,9 @@ export interface LeaderSession {
 }
 
 /**
- * A packet between a follower and its leader. REPORT answers a PING, and says that the client was active. CONFIRMED or
- * DENIED answers REVALIDATE. ANSWER or ERROR is the result of SYNC or WRITE. ENDED is the commit of closeSession.
+ * A packet between a follower and its leader. REPORT is the response to a PING, and says that the client was active.
+ * CONFIRMED and DENIED are responses to REVALIDATE. ANSWER and ERROR are results of SYNC or WRITE. ENDED is the commit of
+ * closeSession.
  */
 export interface Packet {
   readonly type:
@@ -70,7 +71,7 @@ export interface Packet {
 }
 
 export interface LeaseServer extends MachineState<SessionServerContext> {
-  /** The server that it follows; null once their connection has ended, even if it hasn't noticed. */
+  /** The leader that this server follows. It is null once their connection has ended, even if this server hasn't noticed yet. */
   readonly leader: Sid | null
   /** A follower's connection: the packets from its leader, and those to it. */
   readonly down: readonly Packet[]
@@ -89,7 +90,10 @@ export interface Connection {
   readonly sid: Sid
   /** `waiting`: for the answer to a request. */
   readonly state: 'handshake' | 'open' | 'waiting'
-  /** Whether its server has been in the quorum since the handshake was sent, and its link has never stalled. */
+  /**
+   * Whether the connection's server has been in the quorum since the handshake was sent, and the connection has never
+   * stalled.
+   */
   readonly isHealthy: boolean
   /** The message that the link holds back, for any time. */
   readonly stalled: Message | null
@@ -103,21 +107,22 @@ export interface LeaseWorld {
   readonly leader: Sid
   /** The server that is cut off from the others. Clients still reach it. */
   readonly cut: Sid | null
-  /** The session of a leader that has left, until the next one takes it over. */
+  /** Holds the session's state between the time when one leader steps down and the next leader takes over. */
   readonly orphan: LeaderSession | null
   /** The names of the session's invariants that the last step has violated. */
   readonly violated: readonly string[]
   /** Whether `closeSession` is committed. */
   readonly hasEnded: boolean
-  /** How long a leader with a quorum has had to expire the session of the dead client; null while the client lives. */
+  /** How much time a leader with a quorum has had to expire the dead client's session. It is null while the client is alive. */
   readonly deadFor: number | null
   /** What a leader has decided wrongly, for the invariants. */
   readonly misjudged: 'early expiry' | 'stray write' | 'write after the end' | null
 }
 
 /**
- * `down` and `up` deliver a follower's next packet from and to its leader. `die` stops the client, and `cut` partitions a server.
- * Messages of the client's link arrive at once, unless the step `stalls` the first one of a direction. `arrive` delivers that.
+ * An action of the model. `down` delivers the next packet from the leader to a follower, and `up` the next packet in the
+ * other direction. `die` stops the client, and `cut` partitions a server. Messages between the client and its server arrive
+ * at once, unless `stalls` holds back the first message in the given direction. `arrive` delivers that message later.
  */
 export type LeaseStep = { readonly stalls?: Direction } & (
   | { readonly kind: 'half tick' | 'keep alive' | 'disconnect' | 'die' | 'commit' | 'heal' }
@@ -132,7 +137,7 @@ export const serverOf = ({ servers }: LeaseWorld, sid: Sid): LeaseServer => serv
 
 export const isLeading = ({ session }: LeaseServer): boolean => session !== null
 
-/** Whether packets travel between a follower and its leader. A cut holds them back until it heals. */
+/** Whether packets can travel between a follower and its leader. A partition holds them back until it heals. */
 export function isLinked(world: LeaseWorld, sid: Sid): boolean {
   const { leader } = serverOf(world, sid)
   return leader !== null && world.cut !== sid && world.cut !== leader
@@ -142,7 +147,7 @@ export function isLinked(world: LeaseWorld, sid: Sid): boolean {
 export const hasQuorum = (world: LeaseWorld, leader: Sid): boolean =>
   sids.some((sid) => serverOf(world, sid).leader === leader && isLinked(world, sid))
 
-/** The server that has welcomed the client, if it has been in the quorum all the time. */
+/** Returns the server that has accepted the client's handshake, provided that it has been in the quorum the entire time. */
 export const healthyServer = ({ connection }: LeaseWorld): Sid | null =>
   connection?.isHealthy && connection.state !== 'handshake' ? connection.sid : null
 
@@ -164,7 +169,7 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, handles: Han
     ({ down, up }, index) =>
       isLinked(world, sids[index]!) && [...down, ...up].some(({ age }) => age >= delay),
   )
-  // A fault of the third server alone changes nothing for the session.
+  // Only the leader and the client's server fail, because a fault of another server alone doesn't affect the session.
   const canFail = (server: LeaseServer, sid: Sid) =>
     (sid === leader || sid === connection?.sid) && handles.server(server, { type: 'LEAVE' })
   const stepIf = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
@@ -188,13 +193,13 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, handles: Han
     ...stepsWhere('expire', isLeading),
     ...stepIf('half tick', !isDue && !canCommit && !isDeliveryDue),
     ...stepIf('disconnect', isClientAlive && connection !== null),
-    // The client dies only right after a request (`quiet` is the time since then), when its session has the longest to
-    // live.
+    // The client dies only right after a request, because that is when its session has the longest time left. `quiet` is the
+    // time since the last request.
     ...stepIf('die', isClientAlive && world.client.context.quiet === 0),
     ...stepsWhere('cut', (server, sid) => cut === null && canFail(server, sid)),
     ...stepIf('heal', cut !== null),
     ...stepsWhere('crash', canFail),
-    // An election ends all connections of the quorum, so the winner's name makes no difference.
+    // Only one winner is tried. An election ends all connections of the quorum, so it doesn't matter which server wins.
     ...stepsWhere('elect', (_, sid) => !leaderHasQuorum && sid === sids.findLast((each) => each !== cut)),
     ...stepsWhere(
       'join',
