@@ -237,8 +237,8 @@ export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean
 }
 
 /**
- * Whether a transaction is meant for the other kind of learner, such as an INFORM sent to a follower. The machine accepts
- * such a transaction, but a learner may also refuse it (BROADCAST-67d).
+ * Whether a transaction arrives in a packet that doesn't suit this learner, such as an INFORM sent to a follower, or to an
+ * observer that still has uncommitted proposals. The machine accepts it, but a learner may also refuse it (BROADCAST-67d).
  */
 export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, isServing: boolean): boolean {
   if (!('txn' in event) || !isNextProposal(follower, event)) return false
