@@ -12,7 +12,9 @@ for (const [earlier, today, code] of [
     const exitCodes = (tested: string, command: string) => {
       const [own] = parseCases(`# ${tested}: a case\na: ${command}`, 'own.txt')
       // A failure that ends its case would accept any other at that step, whatever its rule.
-      const failed = (rule: string) => [{ ...fails(own!.name, 'wrong', { rule, code, line: 2, isDetail: true }), case: own! }]
+      const failed = (rule: string) => [
+        { ...fails(own!.name, 'wrong', { rule, code, line: 2, isDetail: true }), case: own! },
+      ]
       const waivers = ['', ' in "a case"', ` as "${code}"`].map((scope) =>
         waive(t, `${earlier}${scope}: known`),
       )
