@@ -29,7 +29,7 @@ export const reportFlags = {
   waive: {
     ...flag.repeated(
       'FILE',
-      'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason. apache-3.9.6 names the known ones of that release; repeatable',
+      'accept the failures in this file. Copy its lines from a report, after "to waive". In place of a file, apache-3.9.6 accepts the known failures of that release; repeatable',
     ),
     isInput: true as const,
   },
