@@ -83,7 +83,9 @@ test('no text of an overview collides with another, or with an edge', async (t, 
 test('a subsystem shows one picture, and its first rule follows soon', async (t, { page, go }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await go('diagrams.html')
-  t.is(await page.locator('.drawn:visible').count(), mainSubsystems.length + 1)
+  const end = (await page.locator('#more-diagrams').boundingBox())!.y
+  const boxes = await Promise.all((await page.locator('.drawn:visible').all()).map((each) => each.boundingBox()))
+  t.is(boxes.filter((box) => box!.y < end).length, mainSubsystems.length + 1)
   await go('watcher.html')
   t.is(await page.locator('.drawn:visible').count(), 1)
   t.true((await page.locator('section.rule').first().boundingBox())!.y < 2.5 * 768)

@@ -26,7 +26,7 @@ export function MachineView({ walked, at }: { walked: WalkedPath; at: number }) 
     <section class="machines" aria-label="Poster">
       {running.length > 1 && (
         <label>
-          Poster of{' '}
+          Diagram of{' '}
           <select value={kept?.name ?? ''} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
             <option value="">the last step</option>
             {running.map(({ name }) => (
@@ -98,7 +98,7 @@ export function MachinePoster({
           Larger
         </button>
       </figcaption>
-      <div ref={holder} tabIndex={0} role="group" aria-label={`Poster of ${name}`} />
+      <div ref={holder} tabIndex={0} role="group" aria-label={`Diagram of ${name}`} />
     </figure>
   )
 }
