@@ -229,7 +229,7 @@ function withUntested(advice: UpgradeAdvice, neverRan: readonly string[]): Upgra
   return {
     ...advice,
     says: `${advice.says}; but ${caveat}`,
-    sentence: `${advice.sentence} This advice may be wrong, because ${caveat}.`,
+    sentence: `${advice.sentence} This assumes that some untested code is correct: ${caveat}.`,
   }
 }
 

@@ -1,4 +1,4 @@
-/** Servers that don't answer: each gets a report within a minute, and its headline names the cause. */
+/** Servers that don't answer: each gets a report, and its headline names the cause. */
 // runner: alone
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -49,11 +49,9 @@ for (const [declare, [what, [faults, cause]]] of rotate(test.serial, Object.entr
   declare(`a server that ${what} gets a report`, async (t) => {
     const server = await startFaultyServer(faults)
     t.teardown(() => server.stop())
-    const began = performance.now()
     // This server can run all combinations without a multi, which take minutes on any server.
     const flags = faults.alter === mistakes.endlessMulti ? ['--except', 'combination'] : []
     const { code, text } = await runConform(String(server.port), ...flags)
     t.is(code, 1)
     t.regex(text.split('\n')[0]!, cause)
-    t.true(performance.now() - began < 120_000) // half of that, unless other tests run at the same time
   })

@@ -60,5 +60,7 @@ export function formatHidden({ hidden = [] }: Report, showsAll: boolean): readon
   const shown = showsAll ? hidden : hidden.slice(0, maxHiddenRules)
   const rest =
     shown.length === hidden.length ? '' : ` and ${hidden.length - shown.length} more (--details lists all)`
-  return [`hidden behind known failures, where a regression may go unnoticed: ${shown.join(', ')}${rest}`]
+  return [
+    `hidden behind known failures or missing features, where a regression may go unnoticed: ${shown.join(', ')}${rest}`,
+  ]
 }
