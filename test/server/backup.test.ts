@@ -1,5 +1,5 @@
 /** Backup and restoration of a standalone server while clients use it. */
-import { createReadStream, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'

@@ -34,7 +34,7 @@ const firstPages = {
   permissions: 'acl',
   quota: 'tree',
   chroot: 'client',
-  snapshot: 'files',
+  snapshot: 'concepts',
   NoNodeException: 'wire',
   tickTime: 'configuration',
   docker: 'running',
