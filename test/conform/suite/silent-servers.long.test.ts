@@ -51,6 +51,8 @@ for (const [declare, [what, [faults, cause]]] of rotate(test.serial, Object.entr
     t.teardown(() => server.stop())
     // This server can run all combinations without a multi, which take minutes on any server.
     const flags = faults.alter === mistakes.endlessMulti ? ['--except', 'combination'] : []
+    // The server behind this one gets no requests, and closes its sessions after 10 s. The default timeout would race with that.
+    if (faults.others === 'unanswered') flags.push('--reply-timeout', '4')
     const { code, text } = await runConform(String(server.port), ...flags)
     t.is(code, 1)
     t.regex(text.split('\n')[0]!, cause)
