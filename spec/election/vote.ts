@@ -1,5 +1,5 @@
 /**
- * This file defines the order of votes, and a server's first vote.
+ * The order of votes, and a server's first vote.
  *
  * During a reconfiguration there are two configurations. The committed one is "active", and the proposed one is "pending". A
  * "history" is a server's `peerEpoch` (its current epoch) and last zxid.
