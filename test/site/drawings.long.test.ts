@@ -84,7 +84,9 @@ test('a subsystem shows one picture, and its first rule follows soon', async (t,
   await page.setViewportSize({ width: 1366, height: 768 })
   await go('diagrams.html')
   const end = (await page.locator('#more-diagrams').boundingBox())!.y
-  const boxes = await Promise.all((await page.locator('.drawn:visible').all()).map((each) => each.boundingBox()))
+  const boxes = await Promise.all(
+    (await page.locator('.drawn:visible').all()).map((each) => each.boundingBox()),
+  )
   t.is(boxes.filter((box) => box!.y < end).length, mainSubsystems.length + 1)
   await go('watcher.html')
   t.is(await page.locator('.drawn:visible').count(), 1)
