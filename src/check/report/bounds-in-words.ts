@@ -1,4 +1,5 @@
 /** Describes bounds for a reader: `3 servers, 2 elections, 1 write and 2 crashes`. */
+import { joinWords } from '../../base/text/join-words.js'
 import type { ModelRequest } from '../model/counterexample.js'
 
 type Bounds = ModelRequest['bounds']
@@ -38,10 +39,6 @@ const nouns: Readonly<Record<string, string>> = {
 
 /** These only say how the states are explored. */
 const technical = ['symmetry', 'messages', 'capacity']
-
-export function joinWords(words: readonly string[], conjunction = 'and'): string {
-  return [words.slice(0, -1).join(', '), ...words.slice(-1)].filter(Boolean).join(` ${conjunction} `)
-}
 
 /** Leaves out the bounds that are 0 or off. */
 export const listBounds = (bounds: Bounds): readonly string[] =>

@@ -1,4 +1,5 @@
 /** The default output of `zoospec check`, for the author of a change. `format-result.ts` has the details of `--verbose`. */
+import { joinWords } from '../../base/text/join-words.js'
 import type { Look } from '../../base/text/colors.js'
 import { amount } from '../../base/text/format-numbers.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
@@ -9,7 +10,7 @@ import type { CheckResult } from '../engine/check-result.js'
 import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { LargerBoundsResult } from '../larger-bounds/reached-bounds.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
-import { describeRequest, joinWords, listBounds } from './bounds-in-words.js'
+import { describeRequest, listBounds } from './bounds-in-words.js'
 import { formatConclusion, formatHead, formatState, formatSteps } from './format-counterexample.js'
 import {
   formatRows,

@@ -1,10 +1,10 @@
 /** Formats the result of a model-checking run for `zoospec check`, as a summary or as JSON. */
+import { joinWords } from '../../base/text/join-words.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import { type ExcusedDifference, formatDecisions } from '../coverage/excused.js'
 import { explainUnexercised, findUntested } from '../coverage/untested-parts.js'
-import { joinWords } from './bounds-in-words.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {

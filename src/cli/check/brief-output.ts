@@ -2,13 +2,13 @@
  * Decides what `zoospec check` prints without `--verbose`. A violation is printed at once. The models in which a variant passes
  * wait for the verdict, because they matter only if no model has a violation, and then they share one summary.
  */
+import { joinWords } from '../../base/text/join-words.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import { type CoverageSummary, coveredByAll } from '../../check/coverage/coverage.js'
 import type { Verdict } from '../../check/engine/verdict.js'
 import { keyOf } from '../../check/model/findings.js'
 import { changedMachines } from '../../check/model/model-options.js'
 import { formatWithinProof, refinementRule } from '../../check/proof/within-proof.js'
-import { joinWords } from '../../check/report/bounds-in-words.js'
 import {
   formatBrief,
   formatBriefCounterexample,
