@@ -157,3 +157,21 @@ test.serial('did you mean: the name is accepted', async (t) => {
   }))
     t.is(await attempt(/did you mean (\w+)\?/.exec(await attempt(typo))![1]!), '')
 })
+
+const smallTree = '--model tree --requests 2 --no-further-samples --no-beyond'
+const withGuards = (t: ExecutionContext, guards: string, replaces = '[]'): string =>
+  fileWith(t, `bounds: {}, replaces: ${replaces}, machines: { tree: provide({ guards: { ${guards} } }) }`)
+
+test('one run lists every entry that replaces lacks, and the variant holds with that list', async (t) => {
+  const guards = 'mayWrite: () => true, mayDelete: () => false'
+  const { code, text } = await run(withGuards(t, guards), smallTree)
+  t.is(code, 1)
+  const [, list = ''] = /add replaces: (\[[^\]]*,[^\]]*\])/.exec(text) ?? []
+  t.deepEqual(list.match(/TREE-\d+/g)?.toSorted(), ['TREE-47', 'TREE-57'])
+  t.is((await run(withGuards(t, guards, list), smallTree)).code, 0)
+})
+
+test('the list of missing entries comes with a violation that they would not excuse', async (t) => {
+  const { text } = await run(withGuards(t, 'hasNoChildren: () => true'), smallTree)
+  t.regex(text, /still violates TREE-12/)
+})

@@ -43,6 +43,8 @@ export interface CoverageSummary {
   readonly succeeded?: Readonly<Record<string, boolean>>
   /** For each difference between an old and a new version, whether some step has shown it. */
   readonly mixed?: Readonly<Record<string, boolean>>
+  /** In a run with two versions, whether each block of the variant's source has run. The keys are `file:line:column`. */
+  readonly blocks?: Readonly<Record<string, boolean>>
 }
 
 type MutableCount = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
@@ -59,6 +61,8 @@ export class Coverage {
   readonly added = new AddedVariables()
   /** See {@link CoverageSummary.mixed}. */
   readonly mixed = new Map<string, boolean>()
+  /** See {@link CoverageSummary.blocks}. The code that loads the variant sets it. */
+  blocks: ReadonlyMap<string, boolean> = new Map()
   /** The rules that the transitions of the unchanged machines name. */
   readonly specRules = new Set<string>()
   /** How often {@link differ} was called. */
@@ -165,6 +169,7 @@ export class Coverage {
       this.describeSent(),
       this.added.list(),
       this.mixed,
+      this.blocks,
     )
   }
 
@@ -203,6 +208,7 @@ export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary
     [...new Set(parts.flatMap(({ sent = [] }) => sent))],
     variables.list(),
     trueInAny(parts.map(({ mixed = {} }) => mixed)),
+    trueInAny(parts.map(({ blocks = {} }) => blocks)),
   )
   return withWaived(
     all,
@@ -232,6 +238,7 @@ const buildCovered = (
   sent: readonly string[],
   added: readonly AddedVariable[],
   mixed: ReadonlyMap<string, boolean>,
+  blocks: ReadonlyMap<string, boolean>,
 ): CoverageSummary => ({
   transitions,
   ...(exercised !== undefined && { exercised }),
@@ -240,4 +247,5 @@ const buildCovered = (
   ...(sent.length > 0 && { sent }),
   ...(added.length > 0 && { added }),
   ...(mixed.size > 0 && { mixed: Object.fromEntries(mixed) }),
+  ...(blocks.size > 0 && { blocks: Object.fromEntries(blocks) }),
 })

@@ -1,4 +1,5 @@
 /** Builds the state space for a `ModelRequest`: looks up the model, validates the bounds, and loads the user's variant, if any. */
+import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
 import { didYouMean, InputError } from '../model/input-error.js'
@@ -8,6 +9,7 @@ import type { Space, SpaceSource } from '../model/space.js'
 import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelOption } from '../model/model-options.js'
 import { NetworkSpace } from '../spaces/network-space.js'
+import { restartRecording } from './recorded-blocks.js'
 import { loadVariant } from './variant-file.js'
 import { forGoal } from '../systems/variant-checks.js'
 import { systemNamed } from '../systems/systems-table.js'
@@ -31,20 +33,31 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     throw new InputError(
       `the model ${system.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
     )
-  const variant = request.variant === undefined ? undefined : await loadVariant(request.variant)
+  const variant = await loadRequestedVariant(request)
   if (variant?.quorums !== undefined && system.onlyMajorities)
     throw new InputError(
       `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
     )
   const space = spaceOrFailedStart(system.name, () => system.make(bounds, forGoal(variant, goal)))
   if (space instanceof NetworkSpace) space.family = findFamily(system, request)
+  if (bounds['upgrade'] && space.plain.coverage) space.plain.coverage.blocks = restartRecording()
   return space
+}
+
+async function loadRequestedVariant({
+  variant: file,
+  bounds,
+  replaces,
+}: ModelRequest): Promise<Variant | undefined> {
+  if (file === undefined) return undefined
+  const variant = await loadVariant(file, undefined, { recordsBlocks: Boolean(bounds['upgrade']) })
+  return replaces ? { ...variant, replaces: [...(variant.replaces ?? []), ...replaces] } : variant
 }
 
 /** The request without its budget. Mixed versions, prompt steps and lagging learners cache further results, which can't be reused. */
 function findFamily({ name, bounds: options }: ModelOption, request: ModelRequest): string | undefined {
   const { upgrade, messages, lagging } = request.bounds
-  if (upgrade || lagging || messages === false) return undefined
+  if (upgrade || lagging || messages === false || request.replaces) return undefined
   if (!Object.values(options).some(({ isBudget }) => isBudget)) return undefined
   const shape = Object.entries(request.bounds).filter(([bound]) => !options[bound]?.isBudget)
   return `${name} ${request.variant} ${keyOfBounds(Object.fromEntries(shape))}`

@@ -4,6 +4,7 @@ import * as modules from 'node:module'
 import { basename, dirname, extname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { didYouMean, InputError } from '../model/input-error.js'
+import { recordingQuery } from './recorded-blocks.js'
 import { hooksAtOnce } from './source-hooks.js'
 import { SourceError, stripTypes } from './strip-types.js'
 import { decodeText } from '../../base/text/decode-text.js'
@@ -13,8 +14,12 @@ const extensions = ['.ts', '.mts', '.js', '.mjs']
 // Once for each thread: threads don't share module state.
 let registered = false
 
-/** The exports of a file. Throws an {@link InputError}. */
-export async function importFile(path: string, what: string): Promise<Readonly<Record<string, unknown>>> {
+/** The exports of a file, or of a copy that records its blocks. Throws an {@link InputError}. */
+export async function importFile(
+  path: string,
+  what: string,
+  { recordsBlocks = false } = {},
+): Promise<Readonly<Record<string, unknown>>> {
   const file = resolve(path)
   const shown = relative('', file).startsWith('..') ? file : path
   checkReadable(file, shown, what)
@@ -29,7 +34,10 @@ export async function importFile(path: string, what: string): Promise<Readonly<R
     registered = true
   }
   try {
-    return (await import(pathToFileURL(file).href)) as Record<string, unknown>
+    return (await import(pathToFileURL(file).href + (recordsBlocks ? recordingQuery : ''))) as Record<
+      string,
+      unknown
+    >
   } catch (error) {
     throw new InputError(`${shown}${lineIn(error, file)}: ${messageOf(error)}`, { cause: error })
   }

@@ -1,11 +1,13 @@
 /**
  * Module hooks (`node:module`) for files outside of the package: they strip types, and resolve `zoospec` and `xstate` to this
- * package if the file has none of its own. Newer releases of Node call them synchronously (`hooksAtOnce`), older ones in
- * another thread.
+ * package if the file has none of its own. For the check of an upgrade, they also make a file record its blocks. Newer releases
+ * of Node call them synchronously (`hooksAtOnce`), older ones in another thread.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import type { LoadHook, ResolveHook } from 'node:module'
+import type { LoadFnOutput, LoadHook, ResolveFnOutput, ResolveHook } from 'node:module'
 import { fileURLToPath } from 'node:url'
+import { markBlocks } from '../coverage/mark-blocks.js'
+import { recordingQuery } from './recorded-blocks.js'
 import { stripTypes } from './strip-types.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
@@ -17,14 +19,19 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   const built = builtOf(specifier, context.parentURL)
   if (built !== undefined) return next(built, context)
   try {
-    return await next(specifier, context)
+    return withRecording(await next(specifier, context), specifier, context)
   } catch (error) {
     const instead = otherwise(error, specifier, context.parentURL)
-    return next(instead.specifier, { ...context, ...instead.context })
+    return withRecording(
+      await next(instead.specifier, { ...context, ...instead.context }),
+      specifier,
+      context,
+    )
   }
 }
 
-export const load: LoadHook = async (url, context, next) => stripped(url) ?? next(url, context)
+export const load: LoadHook = async (url, context, next) =>
+  withMarkedBlocks(url, stripped(url) ?? (await next(url, context)))
 
 interface Context {
   readonly parentURL?: string | undefined
@@ -33,19 +40,52 @@ type NextHook<Result> = (specifier: string, context: Context) => Result
 
 /** The same for `registerHooks`, which is synchronous. */
 export const hooksAtOnce = {
-  resolve<Result>(specifier: string, context: Context, next: NextHook<Result>): Result {
+  resolve(specifier: string, context: Context, next: NextHook<ResolveFnOutput>): ResolveFnOutput {
     const built = builtOf(specifier, context.parentURL)
     if (built !== undefined) return next(built, context)
     try {
-      return next(specifier, context)
+      return withRecording(next(specifier, context), specifier, context)
     } catch (error) {
       const instead = otherwise(error, specifier, context.parentURL)
-      return next(instead.specifier, { ...context, ...instead.context })
+      return withRecording(next(instead.specifier, { ...context, ...instead.context }), specifier, context)
     }
   },
-  load<Result>(url: string, context: Context, next: NextHook<Result>): Result {
-    return (stripped(url) as Result | undefined) ?? next(url, context)
+  load(url: string, context: Context, next: NextHook<LoadFnOutput>): LoadFnOutput {
+    return withMarkedBlocks(url, stripped(url) ?? next(url, context))
   },
+}
+
+/** A file that records its blocks imports recording copies of its author's other files, but never of this package's. */
+function withRecording(
+  resolved: ResolveFnOutput,
+  specifier: string,
+  { parentURL }: Context,
+): ResolveFnOutput {
+  const isAuthors =
+    /^\.{1,2}\/.*\.m?[jt]s$/.test(specifier) &&
+    !['spec/', 'src/', 'dist/'].some((directory) => resolved.url.startsWith(root + directory))
+  return isAuthors && parentURL?.endsWith(recordingQuery)
+    ? { ...resolved, url: resolved.url + recordingQuery }
+    : resolved
+}
+
+function withMarkedBlocks(url: string, loaded: LoadFnOutput): LoadFnOutput {
+  if (!url.endsWith(recordingQuery) || loaded.format !== 'module') return loaded
+  const path = fileURLToPath(url)
+  const source = typeof loaded.source === 'string' ? loaded.source : new TextDecoder().decode(loaded.source)
+  try {
+    return {
+      ...loaded,
+      source: markBlocks(source, path, new URL('recorded-blocks.js', import.meta.url).href),
+    }
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error
+    // Node can know syntax that the parser doesn't, and the check itself is still valid.
+    process.emitWarning(
+      `${path}: ${error.message}, so the advice can't list the lines of this file that never ran`,
+    )
+    return loaded
+  }
 }
 
 /** The alternative for a module that was not found. Throws the error again if there is none. */
@@ -63,7 +103,7 @@ function otherwise(
 
 /** A TypeScript file as JavaScript; undefined for others. */
 function stripped(url: string) {
-  if (!/^file:.*\.m?ts$/.test(url)) return undefined
+  if (!/^file:.*\.m?ts$/.test(url.replace(recordingQuery, ''))) return undefined
   const path = fileURLToPath(url)
   const source = stripTypes(decodeText(readFileSync(path), path), path)
   return { format: 'module' as const, source, shortCircuit: true }

@@ -20,8 +20,9 @@ import { specMachines } from '../variants/spec-machines.js'
 export async function loadVariant(
   path: string,
   machines: readonly AnyStateMachine[] = specMachines,
+  { recordsBlocks = false } = {},
 ): Promise<Variant> {
-  const exported = await importFile(path, 'variant')
+  const exported = await importFile(path, 'variant', { recordsBlocks })
   if (!Object.hasOwn(exported, 'variant')) {
     const names = Object.keys(exported)
     throw new InputError(

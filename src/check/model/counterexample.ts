@@ -10,6 +10,8 @@ export interface ModelRequest {
   readonly bounds: Readonly<Record<string, number | string | boolean>>
   /** A variant's file, as given: a path. */
   readonly variant?: string
+  /** Rules to treat as if the variant's `replaces` listed them too. */
+  readonly replaces?: readonly string[]
 }
 
 /** The property that a counterexample violates. */

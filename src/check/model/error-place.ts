@@ -11,7 +11,9 @@ export function formatErrorPlace(error: unknown): string {
   const end = frames.findIndex((frame) => frame.includes('/dist/src/check/'))
   const called = end === -1 ? frames : frames.slice(0, end)
   const own = called.find((frame) => !builtOrInstalled.test(frame))
-  if (own !== undefined) return ` (at ${decodeURIComponent(own.slice(own.lastIndexOf('/') + 1))})`
+  // A copy that records its blocks has a query in its URL. Its lines are the file's, but its columns are not.
+  const place = own?.slice(own.lastIndexOf('/') + 1).replace(/\?\w+(:\d+):\d+$/, '$1')
+  if (place !== undefined) return ` (at ${decodeURIComponent(place)})`
   // A function of the spec can fail on a value that the variant has stored in an earlier step.
   const inSpec = error instanceof TypeError && /dist\/spec\/(?!variants).*/.exec(called[0] ?? '')
   return inSpec ? ` (at zoospec's ${inSpec[0]})` : ''

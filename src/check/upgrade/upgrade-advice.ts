@@ -34,6 +34,10 @@ export interface MixedRun {
 /** Runs trials with a rollout, and returns the first that doesn't pass. */
 export type FindObjection = (trials: readonly Trial[], rollout: Rollout) => Promise<MixedRun | undefined>
 
+/** Whether the advice recommends a rolling upgrade, and so relies on the runs with mixed versions. */
+export const namesOrder = ({ verdict }: UpgradeAdvice): boolean =>
+  ['any order', 'no rollback', 'clients last', 'one order'].includes(verdict)
+
 export const formatAdvice = ({ verdict, says }: UpgradeAdvice): string => `${verdict}: ${says}`
 
 /** `ensemble with servers 2, epochs 1`. Bounds that are off, and those that exclude no behaviour, are left out. */

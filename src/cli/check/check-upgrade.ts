@@ -22,12 +22,14 @@ import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
 import { findOwnRequests, findShortRun, replicasOption } from '../../check/upgrade/replicated-parts.js'
 import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
 import { findUnmixedMachines, findUnreachedTransitions } from '../../check/upgrade/unmixed-parts.js'
+import { withUntested } from '../../check/upgrade/untested-code.js'
 import {
   adviseOn,
   type FindObjection,
   formatHarm,
   formatPlace,
   type MixedRun,
+  namesOrder,
   type UpgradeAdvice,
 } from '../../check/upgrade/upgrade-advice.js'
 import {
@@ -52,9 +54,6 @@ const aboutPackets =
 
 const passes = ({ verdict }: CheckResult): boolean =>
   ['holds', 'not exercised', 'found nothing'].includes(verdict)
-
-const namesOrder = ({ verdict }: UpgradeAdvice): boolean =>
-  ['any order', 'no rollback', 'clients last', 'one order'].includes(verdict)
 
 function withRollout(request: ModelRequest, upgrade: Rollout): ModelRequest {
   const { bounds } = withBounds(request, { lagging: false, ...(fixesLeader(upgrade) && { symmetry: false }) })
@@ -207,7 +206,7 @@ export async function checkUpgrade(
   )
   const notJudged = [...new Set([...own, ...rulesOfOneOrder(variant)])]
   const { assumed, neverRan } = findUnreached()
-  const checked = { ...decided, advice: withUntested(decided.advice, neverRan) }
+  const checked = { ...decided, advice: withUntested(decided.advice, neverRan, done) }
   const assumes =
     [
       ...(assumed > 0 && namesOrder(checked.advice)
@@ -220,17 +219,6 @@ export async function checkUpgrade(
   if (plan.verbose && !plan.json) output.write('\n')
   await shown.show(decisive.request, decisive.result, { upgrade: checked.advice, assumes, notJudged })
   return checked
-}
-
-/** The same function has run in another state, but it may take another branch in these transitions. */
-function withUntested(advice: UpgradeAdvice, neverRan: readonly string[]): UpgradeAdvice {
-  if (neverRan.length === 0 || !namesOrder(advice)) return advice
-  const caveat = `no mix of this check took the changed ${neverRan.length === 1 ? 'transition' : 'transitions'} ${neverRan.join('; ')}`
-  return {
-    ...advice,
-    says: `${advice.says}; but ${caveat}`,
-    sentence: `${advice.sentence} This assumes that some untested code is correct: ${caveat}.`,
-  }
 }
 
 /** The run in which old servers alone fail to replay over a fuzzy snapshot, if new ones alone don't. */

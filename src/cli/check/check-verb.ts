@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { AnyStateMachine } from 'xstate'
 import { findAmbiguities } from '../../../spec/variants/ambiguous-names.js'
 import { varied } from '../../../spec/variants/variant.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
 import { engine, type Engine } from '../../check/io/engine.js'
@@ -25,6 +26,7 @@ import { checkSyntax } from './check-syntax.js'
 import { checkUpgrade } from './check-upgrade.js'
 import { findIgnoredFlags } from './ignored-flags.js'
 import { formatVerdict, showTotal } from './last-lines.js'
+import { adviseOnReplaces } from './missing-replaces.js'
 import { ModelChecks } from './model-checks.js'
 import { ShownRuns } from './shown-runs.js'
 import type { PlanReport } from './write-report.js'
@@ -112,6 +114,10 @@ async function checkPlan(
   const code = exitCodeOf(verdicts, changedBy(plan, on.models))
   const verdict = verdicts.find((each) => exitCodeOf([each]) === code)!
   shown.flush(verdict)
+  if (!plan.json && !plan.isShared) {
+    const advice = await adviseOnReplaces(on, checked, planned.slice(results.length), output, signal)
+    if (advice !== undefined) output.write(`${wrapWords(advice, output.look.width).join('\n')}\n`)
+  }
   if (!plan.json) showTotal({ ...plan, requests }, results, (performance.now() - began) / 1000, output)
   // A change that only serves old servers shows no difference without them.
   if (plan.upgrade && (code === 0 || verdict === 'not exercised')) {
