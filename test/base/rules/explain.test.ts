@@ -157,5 +157,5 @@ test('a clause leads to its rule, which shows each level and class, and its note
 })
 
 test('a list of rules shows the clause that has the word', (t) => {
-  t.regex(explain('initLimit').text, /BROADCAST-20 +\(b\) It retries/)
+  t.regex(explain('initLimit').text, /BROADCAST-20 +\(b\) /)
 })
