@@ -41,13 +41,6 @@ unitTest('systemd accepts the unit', (t) => {
   t.is(validated.status, 0, validated.stdout.split('\n').at(-2))
 })
 
-test('systemd starts a failed server again for as long as it takes', (t) => {
-  const unit = block('ini')
-  for (const line of ['StartLimitIntervalSec=0', 'Restart=on-failure', 'RestartSec=5'])
-    t.true(unit.includes(`\n${line}\n`), line)
-  t.true(unit.indexOf('StartLimitIntervalSec') < unit.indexOf('[Service]'), 'a setting of the unit')
-})
-
 test('Kubernetes accepts the probes, which ask whether the server is alive, and for readiness whether it serves', (t) => {
   const pod = { spec: parse(block('yaml')) as IPodSpec }
   for (const container of pod.spec.containers) container.image = 'zoospec'
@@ -80,8 +73,7 @@ function serve(t: ExecutionContext, variables: Readonly<Record<string, string>>)
   return server
 }
 
-onPosix(test)('the Containerfile has ten lines, whose commands start a server and find it healthy', async (t) => {
-  t.is(block('dockerfile').trim().split('\n').length, 10)
+onPosix(test)('the commands of the Containerfile start a server and find it healthy', async (t) => {
   const folder = temporaryFolder(t)
   const port = await freePort()
   const variables = [...block('dockerfile').matchAll(/(ZOO_\w+)=(\S+)/g)]

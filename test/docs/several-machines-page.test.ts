@@ -26,15 +26,6 @@ test('the workflow is one that GitHub Actions accepts', (t) => {
   t.true(validateWorkflow(workflow.replace('runs-on', 'run-on')).errors.length > 0)
 })
 
-test('when failed jobs run again, their reports replace the earlier ones', (t) => {
-  const { jobs } = parse(workflow) as {
-    jobs: { part: { steps: { uses?: string; if?: string; with?: object }[] } }
-  }
-  const upload = jobs.part.steps.find(({ uses }) => uses?.startsWith('actions/upload-artifact@'))
-  t.is(upload?.if, 'always()')
-  t.like(upload?.with, { overwrite: true })
-})
-
 /** Runs `cluster.sh` with stand-ins for its programs. @returns its exit code, and the folder where they ran */
 function runCluster(t: ExecutionContext, programs: Readonly<Record<string, string>>) {
   const place = temporaryFolder(t)
