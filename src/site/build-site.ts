@@ -30,6 +30,7 @@ import {
   explorerTabs,
   forwardedGuides,
   movedPages,
+  movedSections,
   programLinks,
   programPages,
   type SitePage,
@@ -177,10 +178,16 @@ function specPage(
   const opening = `${html.slice(0, end)}\n${contents}`
   const main =
     aside === undefined
-      ? opening + html.slice(end)
+      ? opening + html.slice(end) + linksToMovedSections(name)
       : `<div class="opening">${opening}${posterFigures(posters, sources, links)}</div>\n<div class="text">${html.slice(end)}</div>`
   return pageFrame({ title, name, about: firstSentences(markdown), main, aside, outline }, sources.address)
 }
+
+/** Hidden links at the earlier anchors, which `followMovedSection` follows in the browser. */
+const linksToMovedSections = (page: string): string =>
+  Object.entries(movedSections[page] ?? {})
+    .map(([anchor, address]) => `<p class="moved" id="${anchor}" hidden><a href="${address}"></a></p>`)
+    .join('')
 
 /** Descriptions longer than this are cut by search engines. */
 const maxDescriptionLength = 200

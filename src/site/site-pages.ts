@@ -200,6 +200,25 @@ export const forwardedGuides: readonly ForwardedGuide[] = [
   },
 ]
 
+const movedTo = (page: string, anchors: string): Record<string, string> =>
+  Object.fromEntries(anchors.split(/\s+/).map((anchor) => [anchor, `${page}#${anchor}`]))
+
+/** The current addresses of sections that have left a page, by that page and their earlier anchors. */
+export const movedSections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'testing-a-server.html': {
+    'the-report': 'testing-a-server.html#2-read-the-report',
+    ...movedTo(
+      'conform.html',
+      `options combinations a-server-that-is-not-finished configuration waivers variants baselines ensembles
+      crashes-and-pauses one-member-of-an-ensemble whole-ensembles proxy-and-traces continuous-integration`,
+    ),
+  },
+  'changing-the-protocol.html': movedTo(
+    'more-changes.html',
+    'add-an-operation what-cant-be-written a-new-type-of-transaction a-change-that-promises-more',
+  ),
+}
+
 /** An interactive page. Its script has the same name. */
 interface ProgramPage {
   readonly name: string
