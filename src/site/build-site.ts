@@ -259,14 +259,14 @@ function machineFigures(subsystem: string, sources: SiteSources, links: SiteLink
   }
 }
 
-const referenceLegend = `<details class="key"><summary>How to read the drawings</summary>
+const referenceLegend = `<details class="key"><summary>How to read the diagrams</summary>
 <p>The diagrams above describe each transition in plain words. The following ones show the same machines with their events, conditions and actions:</p>
 <dl>
 <dt><b>EVENT</b> <i>#2</i></dt><dd>the event that starts a transition; the first of several whose condition holds is taken</dd>
 <dt class="guard">[isQuorum]</dt><dd>its condition</dd>
 <dt>/ sendAck</dt><dd>its effects</dd>
 <dt class="id">SESSION-12</dt><dd>its rule; a click goes there</dd>
-<dt>†</dt><dd>a step that Apache lacks or doesn't promise; see the note below the drawing</dd>
+<dt>†</dt><dd>a step that Apache lacks or doesn't promise; see the note below the diagram</dd>
 <dt>●→</dt><dd>the first state; a double border is an end</dd>
 <dt class="dashed">any state</dt><dd>the transition is possible in all states around it</dd>
 </dl></details>`

@@ -47,7 +47,7 @@ export function pageFrame(
 ${['pages.js', ...scripts].map((script) => `<script type="module" src="${script}"></script>`).join('\n')}
 </head>
 <body>
-<script>if (location.protocol === 'file:') document.write('<p class="remark">These pages need a server. Run <code>npx zoospec explore</code>, or any web server in this folder.</p>')</script>
+<script>if (location.protocol === 'file:') document.write('<p class="remark">These pages need a server. Run <code>npx zoospec explore</code>, or any web server in this directory.</p>')</script>
 <a class="skip" href="#main">Skip to content</a>
 <header>
 <button popovertarget="sidebar">Menu</button>

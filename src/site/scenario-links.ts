@@ -21,7 +21,7 @@ export const scenarioFilm = (path: string): string => `index.html#file=${openedN
 export function scenarioLinks(path: string): string {
   if (!isPlayed(path)) return ''
   const file = openedName(path)
-  return `<a class="plays" href="${scenarioFilm(path)}">film</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
+  return `<a class="plays" href="${scenarioFilm(path)}">animation</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
 }
 
 interface Sources {

@@ -1,4 +1,4 @@
-/** Chooses the picture that "Show in the drawing" opens for each rule and clause. */
+/** Chooses the picture that "Show in the diagram" opens for each rule and clause. */
 import { ruleOfClause } from '../base/rules/rule-clauses.js'
 import { citedIn } from '../diagram/cited-clauses.js'
 

@@ -102,7 +102,7 @@ test('on a phone, a touch enlarges a poster', async (t, { page, go }) => {
 
 test('a rule opens its transitions where the drawings don’t fit beside it', async (t, { page, go }) => {
   await go('election.html')
-  await page.locator('#ELECTION-23').getByRole('button', { name: 'Show in the drawing' }).click()
+  await page.locator('#ELECTION-23').getByRole('button', { name: 'Show in the diagram' }).click()
   t.regex((await page.locator('dialog .is-marked').first().textContent())!, /ELECTION-23/)
   await page.keyboard.press('Escape')
   await page.setViewportSize({ width: 1920, height: 850 })
@@ -128,13 +128,13 @@ test('a larger drawing fits the screen, and becomes larger still', async (t, { p
     await page.setViewportSize({ width, height: 850 })
     await go('client.html#machines')
     await open(page, 'client, all transitions')
-    await page.getByRole('button', { name: 'Whole drawing' }).click()
+    await page.getByRole('button', { name: 'Fit the diagram' }).click()
     const whole = (await drawing(page).boundingBox())!
     t.true(whole.x >= 0 && whole.x + whole.width <= width, `${whole.width} px of ${width}`)
     t.true(whole.y + whole.height <= 850)
     await page.getByRole('button', { name: 'Larger', exact: true }).click()
     t.true((await drawing(page).boundingBox())!.width > whole.width * 1.2)
-    await page.getByRole('button', { name: 'Whole drawing' }).click()
+    await page.getByRole('button', { name: 'Fit the diagram' }).click()
     t.is((await drawing(page).boundingBox())!.width, whole.width)
   }
   t.deepEqual(complaints(), [])
@@ -178,7 +178,7 @@ test('a page plays its scenarios: as a film, and as a message flow', async (t, {
     await row.getByRole('link', { name: 'flow' }).click()
     await drawing(page).locator('.actor').first().waitFor()
     await page.getByRole('button', { name: 'Close' }).click()
-    await row.getByRole('link', { name: 'film' }).click()
+    await row.getByRole('link', { name: 'animation' }).click()
     await page.getByRole('heading', { name: title }).waitFor()
   }
   t.deepEqual(complaints(), [])

@@ -37,17 +37,20 @@ readerTest('the earlier address of a merged guide opens its section', async (t, 
   t.is(await page.locator(':target').innerText(), 'SASL between servers')
 })
 
-readerTest('the earlier anchor of a section that has moved to another guide opens it', async (t, { go, page }) => {
-  await go('concepts.html')
-  for (const [from, to, anchor] of [
-    ['testing-a-server', 'conform', 'waivers'],
-    ['changing-the-protocol', 'more-changes', 'add-an-operation'],
-  ] as const) {
-    await page.goto(new URL(`${from}.html#${anchor}`, page.url()).href, { waitUntil: 'commit' })
-    await page.waitForURL(({ href }) => href.endsWith(`/${to}.html#${anchor}`))
-    t.true(await page.locator(':target').isVisible())
-  }
-})
+readerTest(
+  'the earlier anchor of a section that has moved to another guide opens it',
+  async (t, { go, page }) => {
+    await go('concepts.html')
+    for (const [from, to, anchor] of [
+      ['testing-a-server', 'conform', 'waivers'],
+      ['changing-the-protocol', 'more-changes', 'add-an-operation'],
+    ] as const) {
+      await page.goto(new URL(`${from}.html#${anchor}`, page.url()).href, { waitUntil: 'commit' })
+      await page.waitForURL(({ href }) => href.endsWith(`/${to}.html#${anchor}`))
+      t.true(await page.locator(':target').isVisible())
+    }
+  },
+)
 
 readerTest('the earlier address of an explorer’s tab opens it, with its state', async (t, { go, page }) => {
   await go('concepts.html')

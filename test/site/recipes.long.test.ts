@@ -71,7 +71,7 @@ readerTest(
     t.deepEqual(await barriers(), [])
     await holder(1).press('Enter')
     await page.getByRole('button', { name: 'client 1 writes through the lock' }).click()
-    t.is(await page.locator('.told h2').innerText(), 'Your own film')
+    t.is(await page.locator('.told h2').innerText(), 'Your own animation')
     const refused = page.locator('.film .step', { hasText: 'The service refuses it' })
     await refused.waitFor()
     await reader.reopen()

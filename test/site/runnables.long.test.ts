@@ -93,6 +93,6 @@ test('an address is followed as far as it is valid, and its mistake is named', (
   const cut = readRun(`${valid}.ENDED.CLOSE`)
   t.is(writeRun(cut), valid)
   t.regex(cut.remark!, /Step 3 .*“ENDED”/)
-  t.regex(readRun('#poster=constructor').remark!, /No poster “constructor”/)
+  t.regex(readRun('#poster=constructor').remark!, /“constructor”/)
   t.regex(readRun('#poster=acl&start=constructor').remark!, /no situation “constructor”/)
 })

@@ -135,7 +135,7 @@ readerTest(
     await watch(reader, 'chapter=write')
     await server(page, 3).press('Enter')
     await page.getByRole('button', { name: 'Crash', exact: true }).click()
-    t.is(await page.locator('.told h2').innerText(), 'Your own film')
+    t.is(await page.locator('.told h2').innerText(), 'Your own animation')
     await page.getByLabel('Speed').selectOption('4')
     await page.getByRole('button', { name: 'Server 2: leads epoch 2' }).waitFor()
     await play(page).click()

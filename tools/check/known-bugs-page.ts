@@ -33,7 +33,7 @@ export function bugPage(
     const { violation, steps } = bug.counterexample
     return [
       `[${bug.id}](../spec/variants/README.md#${bug.id})`,
-      `[play](bugs/${bug.id}.txt), [drawing](bugs/${bug.id}.svg)`,
+      `[play](bugs/${bug.id}.txt), [diagram](bugs/${bug.id}.svg)`,
       bug.title,
       bug.forbidden.join(', '),
       violation.rule,

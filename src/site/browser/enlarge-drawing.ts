@@ -46,7 +46,7 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
     button.addEventListener('click', act)
     tools.append(button)
   }
-  tool('Whole', fit, 'Whole drawing')
+  tool('Fit', fit, 'Fit the diagram')
   tool('−', () => zoom(scale / zoomStep), 'Smaller')
   tool('+', () => zoom(scale * zoomStep), 'Larger')
   if (copy.querySelector('.is-current') !== null) tool('Current state', goToCurrent)

@@ -19,7 +19,7 @@ export function usePoster(holder: RefObject<HTMLElement | null>, file: string): 
       setPoster(element.querySelector('svg'))
     }
     load().catch(({ message }: Error) => {
-      if (!stop.signal.aborted) element.textContent = `The poster can’t be loaded: ${message}`
+      if (!stop.signal.aborted) element.textContent = `The diagram can’t be loaded: ${message}`
     })
     return () => stop.abort()
   }, [file])

@@ -46,10 +46,10 @@ function offerDrawing(rule: HTMLElement, files: Readonly<Record<string, string>>
   // The style sheet hides this button where the drawings fit beside the text.
   const button = document.createElement('button')
   button.className = 'to-drawing'
-  button.textContent = 'Show in the drawing'
+  button.textContent = 'Show in the diagram'
   const open = (id: string) =>
     void openDrawing(files[id]!, id).catch(
-      () => (button.textContent = 'The drawing can’t be loaded. Try again'),
+      () => (button.textContent = 'The diagram can’t be loaded. Try again'),
     )
   button.addEventListener('click', () => open(rule.id))
   rule.append(button)

@@ -74,7 +74,7 @@ async function toggle(link: HTMLAnchorElement): Promise<void> {
   box.className = 'opened'
   const whole = document.createElement('a')
   whole.href = link.href
-  whole.textContent = 'the whole file'
+  whole.textContent = 'the entire file'
   box.append(lines, whole)
   link.after(box)
 }

@@ -33,7 +33,7 @@ export function explainBroadcast(move: Move<Queues>): Explanation {
   const notes = [
     commits && `It commits ${zxids}.`,
     to === 0 && move.offer.event.type === 'LOG' && !commits && 'No quorum has it yet.',
-    hasLeft && applied.length > 0 && 'It applies its whole log, committed or not, and serves no clients.',
+    hasLeft && applied.length > 0 && 'It applies its entire log, committed or not, and serves no clients.',
     sent.length > 0 && `It sends ${sent.map(formatPacket).join(', ')}.`,
   ].filter((note) => note !== false)
   if (commits) return { notes, rule: 'BROADCAST-54' }

@@ -34,12 +34,15 @@ export function readRun(hash: string): Run {
   const poster = given.get('poster') ?? 'session'
   const runnablePoster = runnables.get(poster)
   if (runnablePoster === undefined)
-    return { ...beginRun('session'), remark: `No poster “${poster}” can run. Choose one from the list.` }
+    return {
+      ...beginRun('session'),
+      remark: `There is no runnable diagram “${poster}”. Choose one from the list.`,
+    }
   const situation = given.get('start') ?? undefined
   if (situation !== undefined && !Object.hasOwn(runnablePoster.situations, situation))
     return {
       ...beginRun(poster),
-      remark: `This poster has no situation “${situation}”, so it starts in its first one.`,
+      remark: `This diagram has no situation “${situation}”, so it starts in its first one.`,
     }
   const path: Move[] = []
   const run = { ...beginRun(poster, situation), path }

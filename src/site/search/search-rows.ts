@@ -138,7 +138,7 @@ const filmRows = (): readonly SearchRow[] =>
     group: 'basics',
     to: `index.html#chapter=${id}`,
     name: title,
-    about: 'Film',
+    about: 'Animation',
     text: tell()
       .scenes.map((scene) => `${scene.title}: ${scene.text} ${scene.outcome ?? ''}`.trim())
       .join(' '),

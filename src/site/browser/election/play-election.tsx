@@ -46,7 +46,7 @@ function ElectionPage({ first }: { first: ElectionPosition }) {
     <>
       <h1>Play an election</h1>
       <p>
-        The example with five servers is also a short film:{' '}
+        The example with five servers is also a short animation:{' '}
         <a href="index.html#chapter=better-vote">The better vote</a>.
       </p>
       <div class="tools">

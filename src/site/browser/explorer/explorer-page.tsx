@@ -116,7 +116,7 @@ export function ExplorerPage({ first }: { first: PageState }) {
       >
         {violations.map(({ rule, name, found }) => (
           <div class="violation" role="alert" key={`${rule} ${name}`}>
-            <b>Broken:</b> {name} <RuleLinks rules={[rule]} />
+            <b>Violated:</b> {name} <RuleLinks rules={[rule]} />
             <p>{found}</p>
           </div>
         ))}

@@ -23,7 +23,7 @@ export function MachineView({ walked, at }: { walked: WalkedPath; at: number }) 
   const shown = kept ?? actor ?? running[0]
   if (shown === undefined) return null
   return (
-    <section class="machines" aria-label="Poster">
+    <section class="machines" aria-label="State diagram">
       {running.length > 1 && (
         <label>
           Diagram of{' '}

@@ -33,7 +33,10 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
       <details>
         <summary>bounds</summary>
         <div class="bounds">
-          <p>The maximum of each event. Larger bounds have more states.</p>
+          <p>
+            Each bound limits the size of the model, or how often an event may happen. Larger bounds give more
+            states.
+          </p>
           {Object.entries(system.bounds).map(([name, bound]) => (
             <BoundField
               key={`${system.name} ${name}`}

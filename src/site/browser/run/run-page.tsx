@@ -112,7 +112,7 @@ function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
   return (
     <>
       <select
-        aria-label="Poster"
+        aria-label="State diagram"
         value={run.poster}
         onChange={({ currentTarget }) => show(beginRun(currentTarget.value))}
       >

@@ -35,7 +35,7 @@ export function TimeLine({ player, slider, changed }: TimeLineProps) {
           min="0"
           max={end}
           step="any"
-          aria-label="Moment of the film"
+          aria-label="Position in the animation"
           onInput={({ currentTarget: { valueAsNumber } }) => {
             player.pause()
             player.seek(valueAsNumber)

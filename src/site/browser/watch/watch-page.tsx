@@ -132,7 +132,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   return (
     <div class="watched">
       <div class="told">
-        <h2>{player.isOwn ? 'Your own film' : scene.title}</h2>
+        <h2>{player.isOwn ? 'Your own animation' : scene.title}</h2>
         <p>
           {player.isOwn
             ? recipe === undefined

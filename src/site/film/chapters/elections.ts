@@ -32,7 +32,7 @@ export const leaderFails: Chapter = {
     servingEnsemble(5, true)
       .scene(
         'The leader falls silent',
-        'The leader, server 5, will lose its network. The green dots are heartbeats. Followers that hear none for too long give up, and a quorum of them elects a new leader.',
+        'The leader, server 5, will lose its network. The green dots are heartbeats. Followers that hear none for too long leave their leader, and a quorum of them elects a new leader.',
         'silence 5',
       )
       .brief()

@@ -25,7 +25,7 @@ export const noAnswer: Chapter = {
       .outcome('The others have write 2 on disk, but the leader has crashed before it could answer.')
       .scene('Was write 2 done?', 'The client has no answer. The other servers will elect a new leader.')
       .outcome(
-        'Yes: the new leader has write 2 in its log. A new leader commits its whole log, as soon as a quorum has it on disk with the new epoch.',
+        'Yes: the new leader has write 2 in its log. A new leader commits its entire log, as soon as a quorum has it on disk with the new epoch.',
       )
       .scene(
         'The leader crashes a little earlier',

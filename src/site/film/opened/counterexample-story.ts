@@ -179,4 +179,4 @@ const consequences: Readonly<Record<string, string>> = {
 
 /** @param name of the rule's invariant, for a rule without plain words */
 const whatGoesWrong = (rule: string, name: string): string =>
-  consequences[rule] ?? `${rule} is broken: ${name}`
+  consequences[rule] ?? `${rule} is violated: ${name}`

@@ -322,7 +322,7 @@ function ofLearner(server: string, input: LearnerInput, write: string): string |
     case 'TRUNC':
       return `${server} must truncate its log.`
     case 'SNAP':
-      return `${server} gets a copy of the whole tree.`
+      return `${server} gets a copy of the entire tree.`
     case 'NEWLEADER':
       return `${server} has received everything, and writes it to disk.`
     case 'UPTODATE':

@@ -20,7 +20,7 @@ export class RecordedFilm implements FilmMaker {
   }
 
   do(command: string): void {
-    throw new Error(`"${command}" is not possible: this film is a recording`)
+    throw new Error(`"${command}" is not possible: this animation is a recording`)
   }
 
   upTo(): this {

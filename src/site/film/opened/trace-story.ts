@@ -22,7 +22,8 @@ export function traceStory(events: readonly RecordedEvent[], rejection: Rejectio
       : filmOfClients(shown),
   )
   const part = shown === unusual ? 'its elections and faults, and what follows them' : 'its beginning'
-  const cut = shown.length < events.length ? ` It has ${events.length} events. The film shows ${part}.` : ''
+  const cut =
+    shown.length < events.length ? ` It has ${events.length} events. The animation shows ${part}.` : ''
   const text = isOfMembers
     ? 'The steps that the servers recorded. Pauses are shortened, and messages are slowed down.'
     : 'The requests of a server’s clients, and the replies.'
