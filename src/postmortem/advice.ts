@@ -47,7 +47,8 @@ export function adviceFor(found: Situation): Advice {
   const repairs = [...(isSplit ? [givingOneList] : []), ...needed.flatMap(({ repair }) => repair ?? [])]
   const steps = [...precautions(found), ...(isCertain ? [] : [comparing, confirming]), ...repairs]
   steps.push(...(data?.steps ?? [startInOrder(found)]), ...aftercare(found))
-  if (!isCertain && !found.isForked) return { gist: 'save the folders, and check the running servers', steps }
+  if (!isCertain && !found.isForked)
+    return { gist: 'save the directories, and check the running servers', steps }
   const action = repairs.length > 0 ? 'repair as below' : 'look for backups before any restart'
   return { gist: data?.gist ?? `keep all data, and ${action}`, steps }
 }
@@ -70,7 +71,8 @@ function* precautions({ findings, servers, history, absent, savedTo }: Situation
     text,
     `tar -cf "folders-$(date +%s).tar" -- ${servers.flatMap(pathsOf).map(shellWord).join(' ')}`,
   )
-  if (absent.length > 0) yield step(`Add the folders of ${named(absent)}, and ask again before you continue.`)
+  if (absent.length > 0)
+    yield step(`Add the directories of ${named(absent)}, and ask again before you continue.`)
   if (!savedTo) yield step('Save what only some servers have: run this command again with --recover DIR.')
 }
 
@@ -92,7 +94,9 @@ function ifOutvoted(behind: readonly string[], { servers, history: { newest } }:
   if (winners.length === 0) return []
   const reason = `A later epoch began on ${named(winners)}, so server ${newest.name} may drop its last proposals.`
   return [
-    step(`${reason} Once all serve, archive its own log and its folders dropped.*, which would show that.`),
+    step(
+      `${reason} Once all serve, archive its own log and its directories dropped.*, which would show that.`,
+    ),
   ]
 }
 
@@ -130,7 +134,7 @@ function moveAway(servers: readonly ServerScan[], mayRun: boolean): Step {
   const who = named(namesOf(servers))
   const stop = mayRun ? who : 'all servers. If one has served since your copy, copy again and start over'
   const commands = servers.flatMap(pathsOf).map((path) => move(path, `${path}.wrong`))
-  return step(`Stop ${stop}. Move the data of ${who} away. These folders were read:`, ...commands)
+  return step(`Stop ${stop}. Move the data of ${who} away. These directories were read:`, ...commands)
 }
 
 const refill = (servers: readonly ServerScan[]): Step =>
@@ -168,7 +172,7 @@ function* aftercare({ findings, isForked, sound }: Situation): Generator<Step> {
   if (isForked || sound.length === 0 || findings.some(({ data }) => data === 'forked' || data === 'gone')) {
     yield step('Check the saved writes, and send those again that the ensemble lacks and still needs.')
     yield step(
-      'Once all serve, archive the servers’ own logs, folders dropped.* and former dataLogDirs. They would show this incident again.',
+      'Once all serve, archive the servers’ own logs, directories dropped.* and former dataLogDirs. They would show this incident again.',
     )
   }
   for (const bug of new Set(findings.flatMap(({ isLikely, bugs }) => (isLikely ? bugs : [])))) {

@@ -141,8 +141,8 @@ function load(
     epochOf(server.runs[0].first) <= 1
   if (!isWhole)
     return server.snapshotFiles.length + server.runs.length === 0
-      ? 'its folder has no data'
-      : 'it has no whole snapshot'
+      ? 'its directory has no data'
+      : 'it has no intact snapshot'
   const tree = new DataTree(options)
   tree.lastProcessedZxid = server.runs[0]!.first - 1n
   return { state: { tree, sessions: new Map(), snapshot: 0n, reaches: 0n, refuted: new Set() }, isNewest }

@@ -116,7 +116,7 @@ function withoutFindings(
 }
 
 function* unknownsOf({ servers, compared, events }: DiagnosedEvidence, absent: readonly string[]) {
-  if (absent.length > 0) yield `${doing(absent, 'is a member', 'are members')} too, with no folder here`
+  if (absent.length > 0) yield `${doing(absent, 'is a member', 'are members')} too, with no directory here`
   const silent = namesOf(servers.filter(({ log }) => (log?.lines.length ?? 0) === 0))
   if (silent.length > 0 && servers.length + absent.length > 1)
     yield `there is no log of ${named(silent)} (--log). Writes that were cut off or deleted show only there`

@@ -30,7 +30,7 @@ class DigestMismatches implements DigestCheck {
     this.nextLogged *= 10
     this.logger.error(
       { zxid: formatHex(zxid), mismatches: this.mismatches },
-      'the digest of the tree is not the expected one: copy the folders of all servers before any restart, and run zoospec postmortem, which tells whose data to keep. If Apache wrote this data under a locale without UTF-8, znode names that are not ASCII cause this alarm although nothing is damaged',
+      'the digest of the tree is not the expected one: copy the directories of all servers before any restart, and run zoospec postmortem, which tells whose data to keep. If Apache wrote this data under a locale without UTF-8, znode names that are not ASCII cause this alarm although nothing is damaged',
     )
   }
 }

@@ -102,7 +102,7 @@ test('moments that the files do not reach are refused', async (t) => {
   for (const before of ['0x200000001', '0x300000009', '2025-01-01 00:00', '2027-01-01 00:00'])
     await refused(/don't cover that point\. They run from 0x100000001 \(2026-01-01 12:01:01/, before)
   for (const before of ['yesterday', '2026-02-30 12:00']) await refused(/expected a zxid/, before)
-  await refused(/--before is for the folder/, '0x1', 'http://127.0.0.1:0')
+  await refused(/--before .* stopped server/, '0x1', 'http://127.0.0.1:0')
   await refused(/logs from snapshot\.0 on are incomplete/, '0x300000003', made(t, log.toSpliced(2, 1)))
   addSnapshot(version, 'snapshot.300000004', log.slice(0, -1))
   rmSync(join(version, 'snapshot.0'))

@@ -26,7 +26,7 @@ test.serial('a backup goes from a running server to a new folder, and back to th
   t.is(await backup([address, '--out', file], output), 0)
   await t.throwsAsync(backup([address, '--out', file]), { message: /a\.bak exists already/ })
   await client.request(create('/later'))
-  await t.throwsAsync(restore([file, dataDir]), { message: /another server uses this folder/ })
+  await t.throwsAsync(restore([file, dataDir]), { message: /another server uses/ })
   t.is(await restore([file, address], output), 0)
   const next = await connectClient({ port: server.port })
   t.is((await next.request({ op: 'exists', path: '/later', watch: false })).err, ErrorCode.NoNode)

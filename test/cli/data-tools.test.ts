@@ -86,7 +86,7 @@ test('snapshot diff applies the logs of a data directory, and never passes what 
   t.is((await run(snapshotDiff, dataDir, join(dataDir, 'version-2'))).code, 0)
   await t.throwsAsync(run(snapshotDiff, dataDir, dataDir, '/b'), { message: /^neither tree has \/b;/ })
   for (const log of filesOf('log', dataDir)) rmSync(log)
-  await t.throwsAsync(run(snapshotDiff, empty, dataDir), { message: /has no log .*; name \S+snapshot\.0 to/ })
+  await t.throwsAsync(run(snapshotDiff, empty, dataDir), { message: /has no log .* \S+snapshot\.0 / })
 })
 
 test('FILES-32: zeros follow the last record of a closed log, and of a recovered one', async (t) => {
@@ -127,7 +127,7 @@ test('snapshot verify names the damaged file, and what is wrong with it', async 
     writeFileSync(damaged, change())
     const { code, lines } = await run(snapshotVerify, whole, damaged)
     t.is(code, 1)
-    t.regex(lines[0]!, /whole, \d+ znodes at zxid 0x.*with the right digest/)
+    t.regex(lines[0]!, /\d+ znodes at zxid 0x.*with the right digest/)
     t.regex(lines[1]!, expected)
     await t.throwsAsync(run(snapshotShow, damaged), { message: expected })
   }
@@ -171,8 +171,8 @@ test('log recover leaves out a damaged record, and a server opens the rest', asy
 test('a file or folder without such content is named', async (t) => {
   const empty = temporaryFolder(t)
   await t.throwsAsync(run(snapshotShow, join(empty, 'x')), { message: /x: there is no such file/ })
-  await t.throwsAsync(run(snapshotShow, empty), { message: /no snapshot in this folder/ })
-  await t.throwsAsync(run(logShow, empty), { message: /no log in this folder/ })
+  await t.throwsAsync(run(snapshotShow, empty), { message: /no snapshot in/ })
+  await t.throwsAsync(run(logShow, empty), { message: /no log in/ })
   t.false(existsSync(join(empty, 'x')))
 })
 

@@ -129,7 +129,7 @@ test('a file that cannot be opened is reported', async (t) => {
     t.throwsAsync(exploreUntil(args, new AbortController().signal, () => {}))
   t.regex((await refused(wrong)).message, /wrong\.txt/)
   t.is((await refused('nowhere.txt')).message, 'there is no file nowhere.txt')
-  t.regex((await refused('docs/bugs')).message, /docs\/bugs is a folder/)
+  t.regex((await refused('docs/bugs')).message, /docs\/bugs is a directory/)
   t.regex((await refused('--model', 'elecion')).message, /there is no model elecion.*election/)
   t.regex((await refused('--model', 'tree', 'nowhere.txt')).message, /use only one of them/)
 })

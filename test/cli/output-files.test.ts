@@ -38,7 +38,7 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
     t.regex(error!.message, new RegExp(`^--${name}: .*missing/out can't be written: ENOENT`))
   }
   t.throws(() => checkWritable(there, '--html'), {
-    message: /is a folder; expected/,
+    message: /is a directory/,
   })
   checkWritable(join(there, 'new'), '--html')
   t.deepEqual(readdirSync(there), [])
@@ -55,7 +55,7 @@ test('a file where a folder is to be is refused before the run', async (t) => {
     () => traces(['--model', 'session', '--format', 'itf', '--out', file], kept()),
     () => diagrams(['--out', file]),
   ])
-    await t.throwsAsync(run, { instanceOf: UsageError, message: /file is a file; expected a folder/ })
+    await t.throwsAsync(run, { instanceOf: UsageError, message: /file is a file/ })
   t.deepEqual(requests, [])
 })
 

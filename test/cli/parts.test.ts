@@ -178,7 +178,7 @@ test('folders without reports, and with damaged or mixed ones, are refused', asy
     instanceOf: InputError,
     message: /has no reports of parts/,
   })
-  await t.throwsAsync(run(merge as Verb, join(folder, 'none')), { message: /is not a folder/ })
+  await t.throwsAsync(run(merge as Verb, join(folder, 'none')), { message: /is not a directory/ })
   const report = (seeds: string, number: number) =>
     JSON.stringify({
       format: 'zoospec-part/1',

@@ -65,7 +65,7 @@ test('a path that is not a file is named, with the expected input', async (t) =>
       instanceOf: InputError,
       message: /^none: there is no such file; expected a (trace|schedule)/,
     })
-    await t.throwsAsync(said(...verb, 'docs'), { message: /^docs is a folder; expected a/ })
+    await t.throwsAsync(said(...verb, 'docs'), { message: /^docs is a directory/ })
   }
   await t.throwsAsync(said('conform'), { instanceOf: UsageError, message: /needs a server: HOST:PORT/ })
 })

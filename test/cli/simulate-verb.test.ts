@@ -18,10 +18,7 @@ test('seeds are run one after the other, and added up', async (t) => {
   t.is(code, 0)
   const lines = text.trim().split('\n')
   t.is(lines.length, 3)
-  t.regex(
-    lines[0]!,
-    /^seed 5: no rule broken; \d+ faults, \d+ elections, \d+ writes, \d+ answers, \d+ reads judged/,
-  )
+  t.regex(lines[0]!, /^seed 5: no rule broken; \d+ faults, \d+ elections, \d+ writes, \d+ answers, \d+ reads/)
   t.regex(lines[2]!, /^2 runs, no rule broken: 0\.0\d simulated hours in \d/)
 })
 

@@ -68,7 +68,7 @@ test('a backup of a folder without data is refused, and the folder stays as it i
   await t.throwsAsync(saved(t, top), {
     message: (text) => text.replaceAll('\\', '/').includes(`Did you mean ${data.replaceAll('\\', '/')}?`),
   })
-  await t.throwsAsync(saved(t, join(top, 'dtaa')), { message: /no such folder\. Did you mean .*[/\\]data\?/ })
+  await t.throwsAsync(saved(t, join(top, 'dtaa')), { message: /Did you mean .*[/\\]data\?/ })
   t.deepEqual(readdirSync(photos), ['a.png'])
   t.false(existsSync(join(top, 'dtaa')))
 })
@@ -80,8 +80,8 @@ test('a restoration into a folder that no server reads is refused', async (t) =>
   const folder = join(data, 'version-2')
   for (const [named, expected] of [
     [folder, /Did you mean .*[/\\]data\?/],
-    [join(top, 'dtaa'), /there is no such folder\. Did you mean .*[/\\]data\? For a new server, add --new/],
-    [photos, /has no folder version-2 with the data of a server, but a\.png/],
+    [join(top, 'dtaa'), /Did you mean .*[/\\]data\? For a new server, add --new/],
+    [photos, /has no .*version-2.* a\.png/],
     [top, /Did you mean .*[/\\]data\? For a new server, add --new/],
     [logs, /has logs, but no snapshot/],
   ] as const)

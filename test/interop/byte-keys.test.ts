@@ -106,7 +106,7 @@ async function tryKeys(t: ExecutionContext, keys: string, sids = [1, 2, 3]): Pro
   await snapshotVerify([folders[1]!], output)
   // A leader's snapshot leaves a gap before the next log.
   const isExpected = (line: string) =>
-    /: whole, |: byte 16: .* missing$/.test(line) || (isFuzzy && line.includes('should have the digest'))
+    /: intact, |: byte 16: .* missing$/.test(line) || (isFuzzy && line.includes('should have the digest'))
   t.true(printed.length > 1 && printed.every(isExpected), printed.join('\n'))
   const postmortem = runCli(['postmortem', ...folders])
   t.is(postmortem.status, 0, postmortem.stdout)

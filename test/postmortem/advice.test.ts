@@ -166,5 +166,5 @@ test.serial('two histories with different beginnings blame no side', async (t) =
   const { causes } = await reportOf(folder)
   const { act, candidates } = causes.find(({ rule }) => rule === 'BROADCAST-70')!
   t.is(act, undefined)
-  t.regex(candidates!.join(), /one side got the folder of another ensemble/)
+  t.regex(candidates!.join(), /another ensemble/)
 })

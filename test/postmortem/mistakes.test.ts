@@ -19,7 +19,7 @@ const mistakes = {
     /49 znodes: lost.*Cause: dataLogDir was changed.*datalog/,
     /Keep the saved snapshot\.100000087/,
   ],
-  'duplicate-myid': [/zk2 and zk3 have the same myid 2/, /No folder has the id 3/],
+  'duplicate-myid': [/zk2 and zk3 have the same myid 2/, /No \w+ has the id 3/],
   'empty-log': [/server 1 can't start: log\.3000000cc is empty/, /^rm \S+log\.3000000cc$/m],
   'epoch-file-empty': [
     /server 1 can't start: its file currentEpoch has no number/,

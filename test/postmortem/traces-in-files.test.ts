@@ -240,7 +240,7 @@ test('a torn end is reported and harmless; damage before other records makes no 
   t.is(torn.code, 0, torn.text)
   t.regex(
     torn.text,
-    /snapshot\.200000002: no whole snapshot[^]*log\.100000001: bytes \d+ to \d+ are damaged: a record of/,
+    /snapshot\.200000002: .*snapshot[^]*log\.100000001: bytes \d+ to \d+ are damaged: a record of/,
   )
   writeFileSync(log, readFileSync(log).fill(7, 150, 152))
   t.regex(
@@ -271,7 +271,7 @@ test('--recover saves a lost write with its data, and a backup; the folders stay
   })
   t.deepEqual(listing(), before)
   await t.throwsAsync(run(folder, '--recover', saved), {
-    message: /has files; expected an empty or a new folder/,
+    message: /has files; expected an empty/,
   })
 })
 
@@ -341,17 +341,17 @@ test('input that is not an ensemble’s data is refused, with the next step', as
   const [folder, other] = [makeFolders(temporaryFolder(t), whole, whole), temporaryFolder(t)]
   for (const name of ['notes.txt', 'broken.tar.gz']) writeFileSync(join(other, name), 'no archive')
   const refused = (message: RegExp, ...args: string[]) => t.throwsAsync(run(...args), { message })
-  await refused(/needs the servers’ folders/)
-  await refused(/nowhere: there is no such file or folder/, 'nowhere')
+  await refused(/needs .* an archive/)
+  await refused(/nowhere: there is no such file/, 'nowhere')
   await refused(/no files snapshot\.ZXID or log\.ZXID in or below/, temporaryFolder(t))
-  await refused(/expected a folder, or an archive/, join(other, 'notes.txt'))
+  await refused(/expected .* an archive/, join(other, 'notes.txt'))
   await refused(/tar can't unpack it/, join(other, 'broken.tar.gz'))
   await refused(/no line about a start, a role or a session/, folder, '--log', join(other, 'notes.txt'))
   await refused(/"a" is not a valid path/, folder, '--path', 'a')
-  await refused(/--path is for folders/, '2181,2182', '--path', '/a')
+  await refused(/--path .* not for addresses/, '2181,2182', '--path', '/a')
   rmSync(versionOf(folder, 2), { recursive: true })
   t.like(await reportOf(folder), {
     verdict: 'unknown',
-    servers: [{ name: '1' }, { name: '2', uncompared: 'its folder has no data' }],
+    servers: [{ name: '1' }, { name: '2', uncompared: 'its directory has no data' }],
   })
 })

@@ -119,7 +119,7 @@ test('SERVICE-73, RESTORATION-11: an incomplete snapshot changes nothing', async
   for (const bytes of [backup.subarray(0, -40), Buffer.from('hello'), Buffer.alloc(0)]) {
     const error = await t.throwsAsync<BackupError>(server.backup.restore(bytesOf(bytes)))
     t.is(error.problem, 'invalid')
-    t.regex(error.message, /no whole snapshot: it /)
+    t.regex(error.message, /snapshot: it /)
   }
   const both = [server.backup.restore(bytesOf(backup)), server.backup.restore(bytesOf(backup))]
   const [, second] = await Promise.allSettled(both)

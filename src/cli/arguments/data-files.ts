@@ -9,7 +9,7 @@ import { type FileKind, sorted, versionFolder, zxidOf } from '../../server/stora
 /** Oldest first; none if the folder has no such file. Throws {@link InputError}. */
 export function dataFilesAt(disk: Disk, kind: FileKind, path: string): readonly string[] {
   const found = statSync(path, { throwIfNoEntry: false })
-  if (found === undefined) throw new InputError(`${path}: there is no such file or folder`)
+  if (found === undefined) throw new InputError(`${path}: there is no such file or directory`)
   if (!found.isDirectory()) return [path]
   const whole = resolve(path)
   const folder = folderWith(disk, whole, [kind])

@@ -8,7 +8,7 @@ import { InputError } from '../../check/model/input-error.js'
 export function requireFile(file: string, expected: string): void {
   const found = statSync(file, { throwIfNoEntry: false })
   if (found === undefined) throw new InputError(`${file}: there is no such file; expected ${expected}`)
-  if (found.isDirectory()) throw new InputError(`${file} is a folder; expected ${expected}`)
+  if (found.isDirectory()) throw new InputError(`${file} is a directory; expected ${expected}`)
 }
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))

@@ -21,7 +21,7 @@ import { UsageError } from '../usage.js'
 export function checkWritable(file: string, name: string): string {
   const found = statSync(file, { throwIfNoEntry: false })
   if (found?.isDirectory() === true)
-    throw new UsageError(`${name}: ${file} is a folder; expected the name of a file`)
+    throw new UsageError(`${name}: ${file} is a directory; expected the name of a file`)
   // Opening a pipe may wait for its reader.
   if (found !== undefined && !found.isFile()) return file
   try {
@@ -39,7 +39,7 @@ export function checkWritableFolder(folder: string, name: string): string {
   // On Windows the root may be missing too: a drive that doesn't exist.
   while (!existsSync(there) && there !== dirname(there)) there = dirname(there)
   if (statSync(there, { throwIfNoEntry: false })?.isDirectory() === false)
-    throw new UsageError(`${name}: ${there} is a file; expected a folder, or a new name for one`)
+    throw new UsageError(`${name}: ${there} is a file; expected a directory, or a new name for one`)
   try {
     accessSync(there, constants.W_OK)
   } catch (error) {

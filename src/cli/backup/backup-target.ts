@@ -21,7 +21,7 @@ export const targetFlags = {
   cert: flag.text('FILE', 'for https: the client certificate, in PEM, PKCS12 or JKS'),
   key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),
   pass: flag.text('PASSWORD', 'the password of these files (default: $ZOOSPEC_PASS)'),
-  'log-dir': flag.text('DIR', 'dataLogDir, for a folder whose logs are elsewhere'),
+  'log-dir': flag.text('DIR', 'the server’s dataLogDir, if it keeps its logs outside its dataDir'),
 }
 
 type Flags = Values<typeof targetFlags>
@@ -38,7 +38,7 @@ export async function backupTarget(named: string | undefined, flags: Flags): Pro
   const isAddress = /^https?:\/\/|^[^/]+:\d+\/?$/.test(target)
   if (found?.isDirectory() === true || (found === undefined && !isAddress)) {
     if (tlsFlag !== undefined)
-      throw new UsageError(`--${tlsFlag} is for an admin server, and ${target} is a folder`)
+      throw new UsageError(`--${tlsFlag} is for an admin server, and ${target} is a directory`)
     const logs = flags['log-dir']
     // Resolve symbolic links only if that changes whether the path is a `version-2`. Otherwise messages keep the operator's path.
     const real = found === undefined ? resolve(target) : realpathSync(target)
@@ -49,7 +49,7 @@ export async function backupTarget(named: string | undefined, flags: Flags): Pro
   }
   const wrong = ['log-dir', 'no-log-dir', 'new', 'zxid', 'before'].find((name) => flags.given.has(name))
   if (wrong !== undefined)
-    throw new UsageError(`--${wrong} is for the folder of a stopped server, and ${target} is an address`)
+    throw new UsageError(`--${wrong} is for the directory of a stopped server, and ${target} is an address`)
   const url = /^https?:\/\//.test(target) ? target : `${scheme}${target}`
   if (!isAddress || !URL.canParse(url))
     throw new InputError(

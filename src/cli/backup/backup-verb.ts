@@ -21,18 +21,20 @@ import { type Cutoff, buildTreeBefore, readBefore } from './tree-before.js'
 export const syntax = defineSyntax({
   usage: 'backup [SERVER|DIR] [--out FILE]',
   about: `Saves all data of a server to a file, and verifies it. SERVER is the address of its admin server, such as http://127.0.0.1:8080
-(default). If the server is stopped, name its dataDir instead.
+(default). If the server is stopped, pass its dataDir instead.
 Exit codes: 0: saved; 2: not saved.`,
   positional: { max: 1 },
   flags: {
-    out: flag.text('FILE', 'the new file (default snapshot.ZXID in this folder); it must not exist'),
+    out: flag.text('FILE', 'the new file (default snapshot.ZXID in this directory); it must not exist'),
     before: flag.custom(
       'ZXID|TIME',
       'with DIR: save the tree as it was before a transaction, or before a time such as "2026-12-22 14:44:20" (UTC)',
       readBefore,
     ),
     ...targetFlags,
-    'no-log-dir': flag.toggle('accept a folder with a snapshot and no log: the server has no dataLogDir'),
+    'no-log-dir': flag.toggle(
+      'confirm that the server has no dataLogDir, so that a directory with a snapshot and no log is accepted',
+    ),
   },
 })
 

@@ -24,9 +24,9 @@ import { shownTransfer } from './shown-transfer.js'
 export const syntax = defineSyntax({
   usage: 'restore FILE [SERVER|DIR]',
   about: `Replaces all data of a server with a backup. Every session ends. SERVER is the address of its admin server, such as
-http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, name its dataDir instead.
-A running server of Apache ZooKeeper is refused: stop it, and name its folder.
-The earlier files stay in a folder replaced.ZXID beside the new ones.
+http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, pass its dataDir instead.
+A running server of Apache ZooKeeper is refused: stop it, and pass its dataDir.
+The earlier files are kept in the directory version-2/replaced.ZXID.
 Exit codes: 0: restored; 2: not restored, or unknown because the leader has changed.`,
   positional: { min: 1, max: 2, missing: 'zoospec restore needs a FILE' },
   flags: {
@@ -34,7 +34,7 @@ Exit codes: 0: restored; 2: not restored, or unknown because the leader has chan
     new: flag.toggle('DIR belongs to a new server: it may be missing, or contain other files'),
     zxid: flag.custom(
       'ZXID',
-      'the zxid that zoospec restore printed for another server of the ensemble',
+      'start at this zxid. Pass the highest that zoospec restore printed, if it printed different ones for the servers of an ensemble',
       readId,
     ),
   },
@@ -76,7 +76,7 @@ async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
 }
 
-const apacheProcedure = `Its command restore, since 3.9, changes only the server that is asked, and a restart can undo it. Restore in the folders instead:
+const apacheProcedure = `Its command restore, since 3.9, changes only the server that is asked, and a restart can undo it. Restore in the directories instead:
   1. Stop all servers.
   2. For each server, run: zoospec restore FILE DATADIR
      Add --log-dir DATALOGDIR if it has a dataLogDir.

@@ -46,7 +46,7 @@ export function buildTreeBefore(data: StoppedData, isAll: boolean, cutoff: Cutof
     new InputError(
       `${data.dataDir}: no tree before ${typeof cutoff === 'number' ? `${utcTime(cutoff)} UTC` : formatHex(cutoff)}: ${why}`,
     )
-  const elsewhere = 'Try the folder of another server, or an older copy'
+  const elsewhere = 'Try the directory of another server, or an older copy'
   const [oldest, newest] = [server.runs[0], server.runs.at(-1)]
   if (oldest === undefined || newest === undefined) throw refusal(`it has no transaction logs. ${elsewhere}`)
   const cut = typeof cutoff === 'number' ? firstSince(cutoff, server) : cutoff

@@ -26,7 +26,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     launch: flag.required(
       flag.text(
         'COMMAND',
-        "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the folder of the bundled adapters",
+        "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the directory of the bundled adapters",
       ),
       needsLaunch,
     ),
@@ -39,7 +39,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'patience',
       flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),
     ),
-    'at-once': flag.whole('N', 'concurrent cases, each with its own client and servers', {
+    'at-once': flag.whole('N', 'how many cases run concurrently, each with its own client and servers', {
       max: 999,
       default: 4,
     }),

@@ -18,13 +18,13 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     launch: flag.required(
       flag.text(
         'COMMAND',
-        'starts your server in the foreground; {config} is its zoo.cfg, {dir} its folder, {port} its client port, {sid} its id',
+        'starts your server in the foreground; {config} is its zoo.cfg, {dir} its directory, {port} its client port, {sid} its id',
       ),
       "conform peer needs --launch 'COMMAND', which starts your server",
     ),
     level: flag.choice(
       peerLevels.join('|'),
-      'run only the cases of one level; implement a member in this order',
+      'run only the cases of one level. The levels are listed in the order in which to implement them',
       peerLevels,
       { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
     ),
@@ -32,7 +32,11 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'TEXT',
       'run only cases with this text in their name, such as BROADCAST-61; repeatable',
     ),
-    walks: flag.whole('N', 'after the cases, run N generated schedules', { max: 9999, default: 0 }),
+    walks: flag.whole(
+      'N',
+      'after the cases, run N generated schedules, which are random sequences of messages and faults',
+      { max: 9999, default: 0 },
+    ),
     walk: flag.whole('N', 'run only schedule N of --seed, and no cases', { max: 9999 }),
     seed: flag.whole('N', 'the seed of the generated schedules (default: random; 1 with --shard)', {
       max: 1e9,
@@ -47,10 +51,13 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'patience',
       flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
     ),
-    'at-once': flag.whole('N', 'concurrent cases, each with its own server', { max: 100, default: 4 }),
+    'at-once': flag.whole('N', 'how many cases run concurrently, each with its own server', {
+      max: 100,
+      default: 4,
+    }),
     ports: flag.custom(
       'FROM-TO',
-      `the ports of all members, ${portsPerCase} for each concurrent case (default: free ones from 12000 on)`,
+      `the range of ports for all members. Each concurrent case needs ${portsPerCase} (default: free ones from 12000 on)`,
       readPorts,
     ),
     real: flag.whole(
@@ -67,7 +74,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       default: 1,
     }),
     keep: flag.outputFolder(
-      'with --real and --scenario: copy the servers’ folders to DIR at the end, for zoospec postmortem',
+      'with --real and --scenario: copy the servers’ directories to DIR at the end, for zoospec postmortem',
     ),
     ...partFlags,
     after: flag.text('FILE', 'with --walks: the merged report of earlier schedules. Continue with new seeds'),

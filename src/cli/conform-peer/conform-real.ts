@@ -37,7 +37,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   const { launch, tries, keep } = flags
   const scenarios = scenariosFor(servers, flags.scenario)
   if (keep !== undefined && existsSync(keep) && readdirSync(keep).length > 0)
-    throw new UsageError(`--keep: ${keep} has files; expected an empty or a new folder`)
+    throw new UsageError(`--keep: ${keep} has files; expected an empty or a new directory`)
   const waivers = waiversOf(flags.waive)
   const validating = { suite: 'real' as const, waivers, baseline: baselineOf(flags.baseline, ['real']) }
   const began = performance.now()

@@ -33,19 +33,23 @@ const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-r
 export const syntax = defineSyntax({
   usage:
     'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--repeat N] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
-  about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
+  about: `Tests a ZooKeeper server against the rules of spec/, through its client port. To test an ensemble, list the addresses of all its servers.
 The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
 Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
   positional: { max: 1 },
   flags: {
-    quick: flag.toggle(`run only the written cases, without ${leftOutByQuick}`),
+    quick: flag.toggle(`run only the hand-written test cases, and leave out ${leftOutByQuick}`),
     level: flag.choice(
       'core',
       'run only the basic cases: handshake, ping, and creating, reading, changing and deleting znodes',
       ['core'],
       { expected: 'core, or no --level for all cases' },
     ),
-    class: flag.choice('essential', 'fail only for what applications rely on', ['essential']),
+    class: flag.choice(
+      'essential',
+      'fail only for the Essential rules, which are those that applications rely on',
+      ['essential'],
+    ),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
     except: flag.repeated(
       'RULE|TEXT',
@@ -54,7 +58,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     case: flag.checkedFile('FILE', 'run your own cases, or one copied from a report'),
     variant: flag.checkedFile(
       'FILE',
-      'expect the answers of this variant of the spec; its new requests are not sent',
+      'expect the responses of this variant of the spec. Requests that the variant adds are not sent',
     ),
     without: flag.adding(
       flag.custom(
@@ -89,7 +93,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'patience',
       flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
     ),
-    'at-once': flag.whole('N', 'concurrent cases, each with up to three connections', {
+    'at-once': flag.whole('N', 'how many cases run concurrently, each with up to three connections', {
       max: 9999,
       default: 12,
     }),
@@ -98,23 +102,23 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     ),
     launch: flag.text(
       'COMMAND',
-      'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
+      'start the server with this command, in which {config} is its zoo.cfg, {dir} its data directory, {port} its client port, and {sid} its id. The suite then also tests crashes and pauses, and runs destructive cases',
     ),
     // Cases name servers by one digit.
     servers: flag.whole('N', 'with --launch: start an ensemble of N servers', { max: 9, default: 1 }),
     all: flag.toggle(
-      'with --launch: test a single server, an ensemble of 3, one member (conform peer) and its --real 3, in one report',
+      'with --launch: run four suites with one report: a single server, an ensemble of 3, conform peer, and conform peer --real 3',
     ),
     'exec-kill': flag.text(
       'COMMAND',
-      'kills a running server, with {server} (1, 2, ... in the order of the addresses), {host} and {port}',
+      'the command that kills a running server. It can use {host}, {port} and {server}, which is 1, 2, ... in the order of the addresses',
     ),
     'exec-start': flag.text(
       'COMMAND',
-      'restarts it in the background on the same data; it must serve within a minute',
+      'the command that restarts that server in the background, on the same data. The server must serve within a minute',
     ),
-    'exec-pause': flag.text('COMMAND', 'pauses a server, like SIGSTOP'),
-    'exec-resume': flag.text('COMMAND', 'resumes it'),
+    'exec-pause': flag.text('COMMAND', 'the command that pauses a server, as SIGSTOP does'),
+    'exec-resume': flag.text('COMMAND', 'the command that resumes a paused server'),
     ...reportFlags,
   },
   constraints: [

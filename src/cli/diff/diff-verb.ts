@@ -24,8 +24,8 @@ export const syntax = defineSyntax({
   about: `Shows two versions of the spec side by side: machines, states, transitions, guards, actions and rules. A and B are each
   spec      the unchanged spec
   FILE      a variant
-  DIR       another checkout, built
-Replaced functions are shown with the transitions that use them, even if their source is the same.
+  DIR       another checkout, which must have been built
+If a variant replaces a function, the transitions that use it are shown as changed, even if its source text is the same.
 Exit codes: 0: compared; 2: there is no such version. With --check also 1: one version has a violation; 3: nothing is proved.`,
   positional: { min: 2, max: 2, missing: 'zoospec diff needs two versions, such as spec and ./my-change.ts' },
   flags: {

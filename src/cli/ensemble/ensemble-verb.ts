@@ -28,7 +28,7 @@ export const syntax = defineSyntax({
     ),
     'data-dir': flag.text(
       'D',
-      'the folder for the servers’ data (default: a temporary one, removed at the end)',
+      'the directory for the servers’ data (default: a temporary one, removed at the end)',
     ),
     'tick-time': flag.whole('MS', 'the length of a tick in milliseconds', {
       min: 10,

@@ -149,7 +149,7 @@ export function openedNamed(given: string): OpenedPage {
   if (/^https?:\/\//.test(given)) return openedAddress(new URL(given))
   if (!existsSync(given)) throw new InputError(`there is no file ${given}`)
   if (!statSync(given).isFile())
-    throw new InputError(`${given} is a folder; name a counterexample or a trace`)
+    throw new InputError(`${given} is a directory; expected a counterexample or a trace`)
   const file = { name: basename(given), text: decodeText(readFileSync(given), given) }
   if (isTrace(file.text) || isPostmortem(file.text)) return { page: `#${named({ file: file.name })}`, file }
   // Parse it here too, so that its errors appear in the terminal.

@@ -12,7 +12,7 @@ export function logsAt(path: string): readonly string[] {
   const logs = dataFilesAt(disk, 'log', path)
   if (logs.length > 0) return logs
   throw new InputError(
-    `${path}: no log in this folder; expected a data directory (the dataLogDir, if the server has one), or a file log.ZXID`,
+    `${path}: no log in this directory; expected a data directory (the dataLogDir, if the server has one), or a file log.ZXID`,
   )
 }
 

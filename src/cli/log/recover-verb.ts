@@ -28,7 +28,7 @@ const maxReplaced = 100_000n
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
   const [file] = positional
-  if (logsAt(file)[0] !== file) throw new InputError(`${file} is a folder; expected a log`)
+  if (logsAt(file)[0] !== file) throw new InputError(`${file} is a directory; expected a log`)
   const out = flags.out ?? `${file}.recovered`
   if (existsSync(out)) throw new InputError(`${out} exists already; name a new file with --out`)
   requireLog(file)

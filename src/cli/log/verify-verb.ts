@@ -77,8 +77,8 @@ function verifyLog(file: string, before: Zxid | undefined): VerifiedLog {
 }
 
 function range({ count, first, last }: VerifiedLog): string {
-  if (first === undefined || last === undefined) return 'whole, without transactions'
-  return `whole, ${numbered(count, 'transaction')} from ${formatHex(first)} to ${formatHex(last)}`
+  if (first === undefined || last === undefined) return 'intact, without transactions'
+  return `intact, ${numbered(count, 'transaction')} from ${formatHex(first)} to ${formatHex(last)}`
 }
 
 function json(file: string, { count, first, last, problems }: VerifiedLog): string {

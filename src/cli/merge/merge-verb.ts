@@ -20,10 +20,10 @@ import { type Output, terminal } from '../terminal/output.js'
 
 export const syntax = defineSyntax({
   usage: 'merge DIR [--out FILE] [--json]',
-  about: `Merges the reports of a sharded run (--shard I/N, --report DIR) into one verdict. It reads DIR and its subfolders.
+  about: `Merges the reports of a sharded run (--shard I/N, --report DIR) into one verdict. It reads DIR and its subdirectories.
 Exit codes: 0: every part ran and found nothing; 1: a part found a failure; 2: the reports can't be merged;
 3: nothing was found, but parts are missing or unfinished.`,
-  positional: { min: 1, max: 1, missing: 'merge needs the folder with the reports' },
+  positional: { min: 1, max: 1, missing: 'merge needs the directory with the reports' },
   flags: {
     out: flag.outputFile('the merged report, for simulate --after (default DIR/merged.json)'),
     json: flag.toggle('print the merged report as JSON'),
@@ -52,7 +52,7 @@ export async function main(args: readonly string[], output: Output = terminal())
  */
 function readParts(folder: string): readonly PartReport[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw new InputError(`${folder} is not a folder; expected the folder of --report`)
+    throw new InputError(`${folder} is not a directory; expected the directory of --report`)
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
   const reports = names.filter((name) => name.endsWith('.json')).map((name) => reportIn(join(folder, name)))
   const parts = reports.filter((report) => report !== undefined)
@@ -61,7 +61,7 @@ function readParts(folder: string): readonly PartReport[] {
   const difference = differenceOf(parts)
   if (difference !== undefined)
     throw new InputError(
-      `${folder} has parts of different runs: ${difference}. Expected one version of zoospec and the same flags for all parts, and a folder for each run`,
+      `${folder} has parts of different runs: ${difference}. Expected one version of zoospec and the same flags for all parts, and a directory for each run`,
     )
   return parts
 }

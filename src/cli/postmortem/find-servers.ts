@@ -28,7 +28,7 @@ export function findServers(folders: readonly string[], search = new DataSearch(
     // The search reports each folder once, so an empty result may only mean that an earlier argument covered it.
     if (below.length > 0 || hasData(folder)) return below
     throw new InputError(
-      `${folder}: no files snapshot.ZXID or log.ZXID in or below this folder; expected a server’s dataDir, or a folder with one for each server`,
+      `${folder}: no files snapshot.ZXID or log.ZXID in or below this directory; expected a server’s dataDir, or a directory with one for each server`,
     )
   })
   const servers = pairFolders(found)

@@ -101,7 +101,7 @@ function serverOf(logs: string, servers: readonly FolderPair[]): FolderPair | un
   const [nearest, next] = ranked.filter(({ logFolders }) => logFolders.length === 0)
   if (next !== undefined && near(next) === near(nearest!))
     throw new InputError(
-      `${logs}: these logs may belong to ${nearest!.snapshots} or to ${next.snapshots}; put each server’s dataDir and dataLogDir into one folder of its own`,
+      `${logs}: these logs may belong to ${nearest!.snapshots} or to ${next.snapshots}; put each server’s dataDir and dataLogDir into one directory of its own`,
     )
   return nearest
 }

@@ -21,15 +21,15 @@ import { requireEmpty, saveLost } from './save-lost.js'
 import { Unpacker } from './unpack-archives.js'
 
 export const syntax = defineSyntax({
-  usage: 'postmortem FOLDER... | ARCHIVE | HOST:PORT,HOST:PORT,...',
-  about: `Reports whether the servers of an ensemble have the same data, which writes were lost, how to repair that, and the cause.
-It reads the data directories of the servers, or copies of them, or a folder or archive with a folder for each. It changes nothing.
+  usage: 'postmortem DIR... | ARCHIVE | HOST:PORT,HOST:PORT,...',
+  about: `Reports whether the servers of an ensemble have the same data, which writes were lost, what caused it, and how to repair the ensemble.
+It reads the data directories of the servers, or copies of them, or an archive or directory that contains one for each server. It changes nothing.
 With addresses it queries running servers instead, and prints a line for each finding.
 Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, for example because a member is missing.`,
   positional: {
     min: 1,
     max: Infinity,
-    missing: 'zoospec postmortem needs the servers’ folders, an archive, or their addresses',
+    missing: 'zoospec postmortem needs the servers’ directories, an archive, or their addresses',
   },
   flags: {
     path: flag.text(
@@ -38,7 +38,7 @@ Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, 
     ),
     log: flag.repeated(
       '[ID=]FILE',
-      'a server’s own log or audit log, unless it is stored beside its data; may be repeated',
+      'a server’s log file or audit log, if it isn’t stored alongside its data; repeatable',
     ),
     recover: flag.outputFolder('write a list of the lost transactions, and a backup of the correct tree'),
     all: flag.toggle('list all differences, changes and epochs, not only one screen of each'),
@@ -46,7 +46,7 @@ Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, 
       max: 10_000_000,
       default: 1000,
     }),
-    json: flag.toggle('print everything as JSON; zoospec explore plays that file'),
+    json: flag.toggle('print everything as JSON; zoospec explore plays that output as an animation'),
   },
 })
 
@@ -60,7 +60,7 @@ export async function main(args: readonly string[], output: Output = terminal())
   )
   if (misplaced !== undefined)
     throw new UsageError(
-      `--${misplaced} is for ${isLive ? 'folders, not for addresses' : 'addresses, not for folders'}`,
+      `--${misplaced} is for ${isLive ? 'directories, not for addresses' : 'addresses, not for directories'}`,
     )
   return isLive ? ofRunning(positional, flags, output) : ofFiles(positional, flags, output)
 }

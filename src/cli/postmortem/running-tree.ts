@@ -75,7 +75,7 @@ export class RunningTree {
     )
     if (reply.err !== ErrorCode.SessionClosedRequireSaslAuth) return reply
     throw new Error(
-      `${this.name} refuses clients that haven't authenticated (sessionRequireClientSASLAuth or enforce.auth.enabled); compare the servers' folders instead`,
+      `${this.name} refuses clients that haven't authenticated (sessionRequireClientSASLAuth or enforce.auth.enabled); compare the servers' directories instead`,
     )
   }
 }

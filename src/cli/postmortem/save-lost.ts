@@ -30,7 +30,7 @@ const base64: DataFormatter = (data) => (data === null ? null : Buffer.from(data
 
 export function requireEmpty(folder: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0)
-    throw new InputError(`--recover: ${folder} has files; expected an empty or a new folder`)
+    throw new InputError(`--recover: ${folder} has files; expected an empty or a new directory`)
 }
 
 /** @returns a line for each file */

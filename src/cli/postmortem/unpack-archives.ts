@@ -71,11 +71,11 @@ export class Unpacker {
 
   private isPacked(path: string, given: readonly string[]): boolean {
     const found = statSync(path, { throwIfNoEntry: false })
-    if (found === undefined) throw new InputError(`${path}: there is no such file or folder`)
+    if (found === undefined) throw new InputError(`${path}: there is no such file or directory`)
     if (!found.isDirectory()) {
       if (isArchive(path)) return true
       throw new InputError(
-        `${path}: expected a folder, or an archive such as .tar.gz or .zip; a server’s own log needs --log`,
+        `${path}: expected a directory, or an archive such as .tar.gz or .zip; a server’s own log needs --log`,
       )
     }
     if (!hasData(path)) return filesIn(path).some(isArchive)
@@ -135,7 +135,7 @@ function unpack(path: string, folder: string): void {
   const complaint = complaints.find((line) => !line.includes('backslashes as path separators'))
   if (status !== 0 && (status !== 1 || complaint !== undefined))
     throw new InputError(
-      `${path}: ${program} can't unpack it (${complaint}); unpack it yourself, and name the folder`,
+      `${path}: ${program} can't unpack it (${complaint}); unpack it yourself, and pass the directory`,
     )
   if (isZip) splitAtBackslashes(folder)
 }

@@ -25,12 +25,12 @@ export const syntax = defineSyntax({
   usage: 'prove [--variant FILE] [--solver NAME] [--out DIR] [--json]',
   about: `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
 Without --variant, it also proves the protocol with changing members, for any number of configurations.
-That the machines follow this protocol is checked within bounds, by zoospec check --proof.
+To check, within bounds, that the spec's state machines follow this protocol, run zoospec check --proof.
 Exit codes: 0: proved; 1: refuted, or true only because a step can never happen; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   flags: {
     variant: flag.checkedFile(
       'FILE',
-      "prove the abstract protocol with the changes in a variant's field proof",
+      'prove the abstract protocol with the changes that this variant makes to the proof',
     ),
     solver: flag.custom(
       'NAME',

@@ -18,7 +18,7 @@ import type { ProxiedMessage } from '../../server/trace/client-input.js'
 export const syntax = defineSyntax({
   usage: 'proxy --target HOST:PORT [--listen PORT] [--print] [--trace FILE]',
   about: `Forwards connections to a running server unchanged, and reports violated rules until Ctrl-C: replies out of order, zxids that decrease,
-notifications without a watch or too late, impossible errors. Other clients may bypass the proxy, so it checks nothing that depends on the whole tree.
+notifications without a watch or too late, impossible errors. Other clients may bypass the proxy, so it checks nothing that requires knowledge of the entire tree.
 Exit codes: 0: no violation; 1: a rule was violated; 2: no reply was checked, or the trace can't be written.`,
   flags: {
     listen: flag.custom(

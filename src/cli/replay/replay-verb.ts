@@ -42,7 +42,7 @@ their step. Exit codes: 0: all rules hold; 1: one is violated.`,
     sequence: flag.toggle('also draw a sequence diagram'),
     all: flag.toggle('show every step, also those before the first request or fault'),
     'as-test': flag.toggle(
-      'write an ava test that fails until the violation is fixed, to OUT (default: beside FILE)',
+      'write an ava test that fails until the violation is fixed, to OUT (default: in the directory of FILE)',
     ),
   },
   // One flag of each pair would be ignored.

@@ -31,7 +31,7 @@ export function reportRun(
   }
   const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(violation)} broken`
   const reads =
-    unvalidated === 0 ? `${validated} reads judged` : `${validated} reads judged, ${unvalidated} not`
+    unvalidated === 0 ? `${validated} reads checked` : `${validated} reads checked, ${unvalidated} not`
   output.write(
     `seed ${seed}: ${verdict}; ${faults.length} faults, ${elections} elections, ${commits} writes, ` +
       `${answers} answers, ${reads}, ${expired} sessions expired${more}\n`,

@@ -34,7 +34,7 @@ export const syntax = defineSyntax({
   usage:
     'simulate [--seed N] [--seeds N] [--servers N] [--observers N] [--minutes M] [--recipes NAMES] [--faults NAMES] [--schedule FILE] [--shard I/N]',
   about:
-    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes the faults that are needed to repeat it to a schedule file. With --shard or --report it runs the other seeds too.',
+    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes the faults that are needed to repeat it to a schedule file. With --shard or --report, it continues with the remaining seeds instead of stopping.',
   flags: {
     seed: flag.whole('N', 'the seed, or the first of them', { min: 0, max: 2 ** 31, default: 1 }),
     seeds: flag.whole('N', 'the number of runs, each with the next seed', { max: 1_000_000, default: 1 }),
@@ -53,7 +53,7 @@ export const syntax = defineSyntax({
       'test overload, with abusive clients, slow learners and small limits; other faults occur only if --faults lists them',
     ),
     liveness: flag.toggle(
-      'after 20 s of faults, or --minutes, heal only a quorum and check that it makes progress',
+      'after 20 s of faults (or after --minutes), heal only a quorum of the servers, and check that it makes progress',
     ),
     minutes: flag.whole('M', 'simulated minutes of load and faults in each run', {
       max: 100_000,
@@ -77,7 +77,7 @@ export const syntax = defineSyntax({
     ...partFlags,
     after: flag.text(
       'FILE',
-      'the merged report of earlier runs: continue with new seeds, and vary the schedules that reached new steps',
+      'continue from this merged report of earlier runs: use new seeds, and vary the schedules that reached new steps of the spec',
     ),
     json: flag.toggle('print a line of JSON for each run'),
   },
@@ -85,7 +85,7 @@ export const syntax = defineSyntax({
     {
       flag: 'schedule',
       allowsOnly: ['log', 'trace', 'json', 'proof'],
-      message: "{other} can't be combined with --schedule, which defines the whole run",
+      message: "{other} can't be combined with --schedule, which defines the entire run",
     },
     {
       flag: 'overload',
@@ -100,7 +100,7 @@ export const syntax = defineSyntax({
     {
       flag: ['shard', 'report'],
       excludes: ['out', 'trace', 'log'],
-      message: '{other} is for a single run; a part writes its schedules into the folder of --report',
+      message: '{other} is for a single run; a part writes its schedules into the directory of --report',
     },
   ],
 })

@@ -28,7 +28,7 @@ export function openTree(path: string): TreeScan {
   // A folder of backups has no logs.
   if (newest === path || !(hasLogs || isVersionFolder(folder)))
     return (visit, pause) => scanSnapshot(newest, visit, pause)
-  const advice = `name ${newest} to compare only that snapshot, or save the whole tree with zoospec backup DIR --log-dir LOGS`
+  const advice = `pass ${newest} to compare only that snapshot, or save the entire tree with zoospec backup DIR --log-dir LOGS`
   if (!hasLogs) throw new InputError(`${folder} has no log with the writes after its snapshot; ${advice}`)
 
   return async (visit, pause) => {

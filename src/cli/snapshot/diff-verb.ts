@@ -18,7 +18,7 @@ export const syntax = defineSyntax({
   usage: 'snapshot diff A B [PATH] [...]',
   about: `Prints each znode that was added (+), removed (-) or changed (~) from snapshot A to snapshot B, at and below PATH.
 If A or B is a data directory, its logs are applied to its newest snapshot before the comparison.
-Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read or is damaged, a folder lacks its logs, or neither tree has PATH.`,
+Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read or is damaged, a directory lacks its logs, or neither tree has PATH.`,
   positional: { min: 2, max: 3, missing: 'zoospec snapshot diff needs two snapshots' },
   flags: {
     bytes: flag.whole('N', 'compare subtrees, and print those whose data grew or shrank by N bytes or more'),

@@ -28,7 +28,7 @@ export function snapshotsAt(path: string): readonly string[] {
   const snapshots = dataFilesAt(disk, 'snapshot', path)
   if (snapshots.length > 0) return snapshots
   throw new InputError(
-    `${path}: no snapshot in this folder; expected a data directory, or a file snapshot.ZXID`,
+    `${path}: no snapshot in this directory; expected a data directory, or a file snapshot.ZXID`,
   )
 }
 

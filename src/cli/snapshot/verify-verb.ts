@@ -44,7 +44,7 @@ export async function main(
 }
 
 function describe({ znodes, scanned: { zxid, trailer }, isDigestCompared }: VerifiedSnapshot): string {
-  const about = `whole, ${numbered(znodes, 'znode')} at zxid ${zxid === undefined ? 'unknown' : formatHex(zxid)}`
+  const about = `intact, ${numbered(znodes, 'znode')} at zxid ${zxid === undefined ? 'unknown' : formatHex(zxid)}`
   const { digest } = trailer
   if (isDigestCompared) return `${about}, with the right digest`
   if (digest === undefined || digest.zxid === 0n) return `${about}, without a digest`

@@ -19,11 +19,11 @@ export const syntax = defineSyntax({
   zoo.cfg                  the file that it was started with
   http://127.0.0.1:8080    its admin server
 Without SERVER it queries the local server of zoospec serve: the port from the container's variables, or else 2181.
-If the server works with other voters than its zoo.cfg lists, as after a reconfig, both lists are printed to standard error.
-Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not answer, or the arguments are wrong.`,
+If the server's current voters differ from those in its zoo.cfg, as they do after a reconfig, both lists are printed to standard error.
+Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not respond, or the arguments are wrong.`,
   positional: { max: 1 },
   flags: {
-    alive: flag.toggle('succeed for a server without a quorum too'),
+    alive: flag.toggle('exit with 0 if the server responds, even if it has no quorum'),
     details: flag.toggle('print the full reply: the last zxid, the number of znodes and more'),
     cert: flag.text('FILE', 'the client certificate, in PEM, for ports that require one'),
     key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),

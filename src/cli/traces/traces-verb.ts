@@ -25,7 +25,7 @@ import { UsageError } from '../usage.js'
 export const syntax = defineSyntax({
   usage: 'traces --model NAME [--count N] [--seed N] [--format itf|ndjson] [--out PATH] [--BOUND N ...]',
   about: `Writes test data for an implementation in any language. Each test is a walk through the spec: a list of events, each with the state that must follow.
-The first walks cover every kind of step found near the initial state; the others are random.`,
+The first walks cover every kind of step that a search from the initial state finds (see --states). The other walks are random.`,
   adviseOn: (argument) => adviseFlag(argument, systems),
   moreHelp: (args) => formatModelHelp(args, systems),
   flags: {
@@ -42,7 +42,7 @@ The first walks cover every kind of step found near the initial state; the other
       ['itf', 'ndjson'],
       { default: 'ndjson' },
     ),
-    out: flag.text('PATH', 'a file for ndjson (default: print it), a folder for itf'),
+    out: flag.text('PATH', 'a file for ndjson (default: print it), a directory for itf'),
   },
 })
 

@@ -25,8 +25,8 @@ export const isExhausted = ({ cversion, numChildren }: Stat): boolean =>
 export class ExhaustedFolder extends ZooKeeperError {
   constructor(path: string, effect: Effect = 'none') {
     const hint =
-      `the folder has used up its ${lastNumber} sequence numbers, so new znodes have no order. ` +
-      'Let its clients finish and stop them, then delete the folder, or move all of them to another path'
+      `the parent znode has used up its ${lastNumber} sequence numbers, so new znodes have no order. ` +
+      'Let its clients finish and stop them, then delete that znode, or move all of them to another path'
     super('BadArguments', 'create in', { path, effect, hint })
   }
 }

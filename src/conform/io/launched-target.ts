@@ -131,7 +131,7 @@ export class LaunchedTarget {
   }
 
   private demandFolder(): void {
-    if (this.isRemoved) throw new Error('the launched servers and their folder were already removed')
+    if (this.isRemoved) throw new Error('the launched servers and their directory were already removed')
   }
 
   private async startWithoutData(lines: readonly string[]): Promise<void> {

@@ -18,7 +18,8 @@ const words = {
   dataLogDir: (_, folder) => `dataLogDir was changed, and the logs stayed in ${folder}`,
   emptied: (names) => `${doing(names, 'was', 'were')} emptied, or lost all transaction logs`,
   'set back': (names) => `the newest files of ${named(names)} were removed, or replaced by older ones`,
-  origin: (names) => `${doing(names, 'was', 'were')} emptied, or one side got the folder of another ensemble`,
+  origin: (names) =>
+    `${doing(names, 'was', 'were')} emptied, or one side got the directory of another ensemble`,
   'old snapshot': (names) => `${named(names)} started from an old snapshot, and the logs after it were gone`,
   'deleted log': (_, file) => `${file} was deleted`,
   damage: (names) => `${named(names)} started from a log that is damaged there`,

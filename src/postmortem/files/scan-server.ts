@@ -80,7 +80,7 @@ export const lastTimeOf = ({ runs }: ServerScan): number =>
   Math.max(0, ...runs.map(({ lastTime }) => lastTime))
 
 export function noteBadSnapshot({ snapshots, problems }: ServerScan, name: string, error: unknown): void {
-  const problem = `${inFolder(snapshots, name)}: no whole snapshot: ${reasonOf(error)}`
+  const problem = `${inFolder(snapshots, name)}: not an intact snapshot: ${reasonOf(error)}`
   if (!problems.includes(problem)) problems.push(problem)
 }
 

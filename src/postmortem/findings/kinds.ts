@@ -84,7 +84,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   }),
   'beyond files': ({ who, zxids }) => ({
     ...gone('PROOF-38', `by its own log, ${who} reached ${zxids}, which no file has`),
-    doubt: 'the folders may have been copied before that log',
+    doubt: 'the directories may have been copied before that log',
   }),
   unproven: ({ whoHas, zxids }) => ({
     ...forked('PROOF-41', `a later epoch began without ${zxids}, which ${whoHas}`),
@@ -112,7 +112,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   }),
   'no logs': ({ zxids }) => ({
     rule: 'PROOF-38',
-    trace: `no folder has a transaction log after the snapshot ${zxids}`,
+    trace: `no directory has a transaction log after the snapshot ${zxids}`,
     doubt: 'this copy may lack dataLogDir, or no client has connected since',
     warning: inMemory,
   }),
@@ -197,14 +197,14 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   },
   'stray snapshot': ({ who, logs }) => {
     const command = `mv ${shellWord(logs)}/snapshot.* ${shellWord(`${logs}/..`)}`
-    return noStart(who, 'its dataLogDir has a snapshot', 'move the snapshots out of that folder', command)
+    return noStart(who, 'its dataLogDir has a snapshot', 'move the snapshots out of that directory', command)
   },
   'same myid': ({ who, sid, unused }) => ({
     rule: 'ELECTION-10',
     trace: `${who} have the same myid ${sid}, so only one of them can join`,
     doubt: 'they may be two copies of one server',
     repair: step(
-      `Stop ${who}, and write into each file myid the N of its own line server.N.${unused.map((id) => ` No folder has the id ${id}.`).join('')} Check the myid of the other servers too.`,
+      `Stop ${who}, and write into each file myid the N of its own line server.N.${unused.map((id) => ` No directory has the id ${id}.`).join('')} Check the myid of the other servers too.`,
     ),
   }),
   'two dataDirs': ({ sid, servers }) => ({

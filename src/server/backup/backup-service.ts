@@ -88,7 +88,7 @@ export class BackupService implements Backup {
     try {
       const zxid = await host.replaceTree(tree, draft)
       const about = { zxid: formatHex(zxid), znodes: tree.size, ephemerals: znodes - tree.size }
-      logger.warn(about, 'a snapshot is restored; the earlier files are in the folder replaced.ZXID')
+      logger.warn(about, 'a snapshot is restored; the earlier files are in the directory replaced.ZXID')
       return { zxid, znodes: tree.size }
     } finally {
       await this.disk.remove(draft)
@@ -100,7 +100,7 @@ export class BackupService implements Backup {
       return await receiveSnapshot(this.directory.place, snapshot, this.directory.treeOptions)
     } catch (error) {
       const isDisk = error instanceof Error && 'syscall' in error
-      const why = `${isDisk ? "can't store the snapshot" : 'this is no whole snapshot'}: ${reasonOf(error)}`
+      const why = `${isDisk ? "can't store the snapshot" : 'this is not an intact snapshot'}: ${reasonOf(error)}`
       throw new BackupError(isDisk ? 'unavailable' : 'invalid', why)
     }
   }

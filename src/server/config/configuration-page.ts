@@ -17,9 +17,9 @@ export function configurationPage(): string {
 \`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 and 3.9. \`npx zoospec configuration\` prints this page.
 
 - A line is \`key=value\`, in the syntax of Java properties. A boolean is \`true\` or \`false\`. If a key has several lines, the last one counts.
-- Apache's system property \`zookeeper.X\` is the key \`X\`. A line that begins with \`zookeeper.\` counts only if no other line has the key. As in Apache ZooKeeper, such a line never grants permissions.
+- Apache's system property \`zookeeper.X\` is the key \`X\`. You can also write a key as \`zookeeper.X\` in the file, but that line counts only if there is no line for \`X\`. As in Apache ZooKeeper, such a line never grants permissions.
 - The flags \`--client-port\` and \`--data-dir\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
-- The server doesn't start if it can't enforce a line that restricts access, or if a folder, port, tick, session timeout or server is invalid.
+- The server doesn't start if it can't enforce a line that restricts access, or if a directory, port, tick, session timeout or server is invalid.
 - It ignores any other invalid line, with a warning. Each message names the line and the expected value.
 
 ## All servers
@@ -38,15 +38,15 @@ syncLimit=5
 
 | key | meaning |
 | --- | --- |
-| \`server.N\` | Member N: host, quorum port, election port, optionally \`:observer\`, and the client port. Its own N is in the file \`myid\` in \`dataDir\`. A single participant is a standalone server, which uses the client port and address unless \`clientPort\` and \`clientPortAddress\` are set. |
+| \`server.N\` | Member N: host, quorum port, election port, optionally \`:observer\`, and the client port. A server finds its own N in the file \`myid\` in \`dataDir\`. If only one voter is listed, it runs standalone, and uses the client port and address of its line unless \`clientPort\` and \`clientPortAddress\` are set. |
 | \`group.N=SID:SID:…\`, \`weight.SID=N\` | Quorums by weight. Without them the majority of participants decides. |
-| \`dynamicConfigFile\` | Another file that has all of these lines. |
+| \`dynamicConfigFile\` | Another file that contains the lines \`server.N\`, \`group.N\` and \`weight.SID\`. |
 
 The server listens on every address of a host name. \`0.0.0.0\` and \`::\` mean every address of the machine.
 
 To give a server another address, restart it with its new line first, then the others. To add, replace or remove servers, follow [Changing members](changing-members.md): some orders of restarts lose writes.
 
-With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the ensemble runs. A server stores them in \`dataDir\`, and stops if it can't:
+With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the ensemble runs. A server stores the list of members in the following files, and stops if it can't write them:
 
 | file in \`dataDir\` | content |
 | --- | --- |
@@ -54,17 +54,17 @@ With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the e
 | \`ensemble.next\` | a configuration that is proposed and not active yet |
 | \`ensemble.override\` | an empty file that you create, to [replace the stored lists](changing-members.md#which-list-counts) by that of \`zoo.cfg\` |
 
-Apache ZooKeeper doesn't read those. So a server with \`reconfigEnabled\` also writes Apache's files, and only warns if it can't:
+Apache ZooKeeper doesn't read those files. So a server with \`reconfigEnabled\` also writes Apache's files, and only warns if it can't:
 
-| file beside \`zoo.cfg\` | content |
+| file alongside \`zoo.cfg\` | content |
 | --- | --- |
 | \`zoo.cfg.dynamic.VERSION\` | the active configuration; \`dynamicConfigFile\` in \`zoo.cfg\` names it |
 | \`zoo.cfg.dynamic.next\` | the proposed configuration |
 | \`zoo.cfg.bak\` | the last \`zoo.cfg\` that had the lines \`server.N\` itself |
 
-Once the configuration lists it, the server moves lines for members out of \`zoo.cfg\`, and \`clientPort\` and \`clientPortAddress\` too if its own line has them. Other lines stay.
+Once the server is a member of the configuration, it removes the lines that describe members from \`zoo.cfg\`, because the dynamic file now contains them. It also removes \`clientPort\` and \`clientPortAddress\` if its own \`server.N\` line specifies them. Other lines stay.
 
-These keys matter only to members of an ensemble, as \`initLimit\` and \`syncLimit\` do, which they require:
+Members of an ensemble require \`initLimit\` and \`syncLimit\`. The following keys are optional, and matter only to members:
 
 ${table(memberKeys.filter((key) => !sharedTlsKeys.includes(key)))}
 
@@ -72,7 +72,7 @@ These keys configure TLS between servers, with the values and defaults of their 
 
 ## Unsupported restrictions
 
-With any other value the server doesn't start, because it would accept connections that the line forbids.
+zoospec can't enforce the following restrictions. Unless such a key has the allowed value, the server doesn't start, because it would accept connections that the line forbids.
 
 | key | allowed | reason |
 | --- | --- | --- |

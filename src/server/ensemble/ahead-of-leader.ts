@@ -68,8 +68,8 @@ export class EpochRefusals {
     const { dataDir, dataLogDir } = this.config
     const folders = [dataDir, ...(dataLogDir === null ? [] : [dataLogDir])].map((dir) => `${dir}/version-2`)
     return (
-      `this server can't follow the leader, server ${leader}, because its own data are of a later epoch. Probably a backup was restored in its folder alone. ` +
-      'If not, it may have the only copy of some writes: first run zoospec postmortem on the folders of all servers. ' +
+      `this server can't follow the leader, server ${leader}, because its own data are of a later epoch. Probably a backup was restored in its directory alone. ` +
+      'If not, it may have the only copy of some writes: first run zoospec postmortem on the directories of all servers. ' +
       `To keep the leader's data, stop this server, delete ${folders.join(' and ')}, and start it again. ` +
       'To restore the backup on all servers, do that too, and then run zoospec restore with the address of the leader'
     )

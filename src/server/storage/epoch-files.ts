@@ -37,7 +37,7 @@ export class EpochFiles {
     throw new StorageError(
       inFolder(this.folder, names.accepted),
       `epoch ${this.accepted} is earlier than currentEpoch ${this.current} (last zxid ${formatHex(last)})`,
-      'Restore all files of the folder from one backup, or run zoospec postmortem on the folders of all servers, which prints the repair',
+      'Restore all files of the directory from one backup, or run zoospec postmortem on the directories of all servers, which prints the repair',
     )
   }
 
@@ -88,7 +88,7 @@ export class EpochFiles {
     throw new StorageError(
       path,
       `expected an epoch from 0 to ${lastEpoch}, found ${JSON.stringify(text.slice(0, 40))}`,
-      'Restore it from a backup, or run zoospec postmortem on the folders of all servers, which prints the repair',
+      'Restore it from a backup, or run zoospec postmortem on the directories of all servers, which prints the repair',
     )
   }
 

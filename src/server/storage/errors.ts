@@ -29,7 +29,7 @@ export function isForbidden(error: unknown): error is ForbiddenError {
 }
 
 export const permissionAdvice =
-  'No data is damaged: run as the owner, or give the files and folders to this user, as with chown -R'
+  'No data is damaged: run as the owner, or give the files and directories to this user, as with chown -R'
 
 /** What to do about an error of the disk. */
 export function adviceFor(

@@ -20,14 +20,14 @@ export class FolderClaim {
 
   private async takeOne(disk: Disk, folder: string, logger: Logger): Promise<void> {
     const claim = await disk.lock(folder).catch((error: unknown): Claim => {
-      logger.warn({ folder }, `can't lock the folder against a second server (${reasonOf(error)})`)
+      logger.warn({ folder }, `can't lock the directory against a second server (${reasonOf(error)})`)
       return { kind: 'held', unlock() {} }
     })
     if (claim.kind === 'held') this.claims.push(() => claim.unlock())
     else
       throw new StorageError(
         folder,
-        `another server uses this folder: ${claim.by}`,
+        `another server uses this directory: ${claim.by}`,
         'Stop it first, or choose another dataDir',
       )
   }

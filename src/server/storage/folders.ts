@@ -34,7 +34,7 @@ export function makeFolders(disk: Disk, folders: Folders, mayMake = true): void 
     } catch (error) {
       throw new StorageError(
         folder,
-        `can't create the folder (${reasonOf(error)})`,
+        `can't create the directory (${reasonOf(error)})`,
         `Choose another ${folder === folders.snapshots ? 'dataDir' : 'dataLogDir'}, or let this user write there`,
       )
     }
@@ -47,8 +47,8 @@ function checkThere(disk: Disk, folder: string): void {
   } catch (error) {
     throw new StorageError(
       folder,
-      `can't read the folder, and datadir.autocreate=false (${reasonOf(error)})`,
-      adviceFor(error, 'Mount its disk, or create the folder for a new server'),
+      `can't read the directory, and datadir.autocreate=false (${reasonOf(error)})`,
+      adviceFor(error, 'Mount its disk, or create the directory for a new server'),
     )
   }
 }
@@ -68,7 +68,7 @@ export function checkFolders(disk: Disk, folders: Folders): void {
     strayLogs > 0 ? snapshots : logs,
     `dataDir is for snapshots and dataLogDir for logs, but ${content}`,
     strayLogs > 0 && straySnapshots > 0
-      ? 'Swap the two keys back if they were swapped, or move each file to its folder'
+      ? 'Swap the two keys back if they were swapped, or move each file to its directory'
       : strayLogs > 0
         ? `Move the logs to ${logs}, or remove dataLogDir`
         : `Move the snapshots to ${snapshots}, or restore the earlier values of both keys`,

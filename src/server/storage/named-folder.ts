@@ -78,7 +78,7 @@ export function refuseVersionFolder(disk: Disk, dataDir: string): void {
   if (found === undefined) return
   throw new StorageError(
     dataDir,
-    `has the files of a server (${found.name}), but a server reads those in the folder version-2 below its dataDir or dataLogDir`,
+    `has the files of a server (${found.name}), but a server reads those in the directory version-2 below its dataDir or dataLogDir`,
     parent === undefined ? 'Move them there' : `Did you mean ${parent}?`,
   )
 }

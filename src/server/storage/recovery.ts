@@ -117,7 +117,7 @@ function checkWithoutSnapshot(
   const isLogged = hasRecords(disk, folders.logs, logs)
   if (isLogged ? trustEmpty : unreadable === 0) return
   const snapshots = unreadable === 0 ? 'no snapshot found' : 'no readable snapshot'
-  const elsewhere = unreadable === 0 ? ', and set dataDir to their folder' : ' from a backup'
+  const elsewhere = unreadable === 0 ? ', and set dataDir to their directory' : ' from a backup'
   throw new StorageError(
     folders.snapshots,
     isLogged
@@ -125,7 +125,7 @@ function checkWithoutSnapshot(
       : `${snapshots}, and no readable transaction in the logs of ${folders.logs}`,
     isLogged
       ? `Restore the snapshots${elsewhere}, or set snapshot.trust.empty=true if the logs are complete from the first transaction on`
-      : 'Restore one from a backup, or start with an empty dataDir. In an ensemble, first run zoospec postmortem on the folders of all servers',
+      : 'Restore one from a backup, or start with an empty dataDir. In an ensemble, first run zoospec postmortem on the directories of all servers',
   )
 }
 

@@ -90,7 +90,7 @@ function missing(disk: Disk, path: string, otherwise = ''): StorageError {
   const others = (namesIn(disk, parent) ?? []).filter((other) => other !== name)
   const meant = nearest(name, others)
   const hint = meant === undefined ? 'Check the path.' : `Did you mean ${prefix}${meant}?`
-  return new StorageError(path, 'there is no such folder', hint + otherwise)
+  return new StorageError(path, 'there is no such directory', hint + otherwise)
 }
 
 /** What a folder can have before its server has started for the first time. */
@@ -135,7 +135,7 @@ function refuseOther(disk: Disk, path: string, isNew: boolean): void {
   const found = others.length > 3 ? `${others.slice(0, 3).join(', ')} and others` : others.join(', ')
   throw new StorageError(
     path,
-    `has no folder version-2 with the data of a server, but ${found}`,
+    `has no directory version-2 with the data of a server, but ${found}`,
     `${meant === undefined ? 'Name the dataDir of a server.' : `Did you mean ${meant}?`} For a new server, add --new`,
   )
 }

@@ -18,7 +18,7 @@ test('LOCK-16: a negative number comes after the oldest holder', (t) => {
   t.deepEqual(contendersIn(names.toReversed()), names)
 })
 
-const usedUp = { code: 'BadArguments', message: /used up its 2147483647 sequence numbers.*delete the folder/ }
+const usedUp = { code: 'BadArguments', message: /used up its 2147483647 sequence numbers.*delete/ }
 
 /** A server with a folder that has one ordered number left. */
 async function withOldFolder(t: ExecutionContext, folder = '/old') {

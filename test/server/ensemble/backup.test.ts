@@ -131,7 +131,7 @@ test('RESTORATION-46: a server whose folder alone was restored warns, and names 
   const warnings: string[] = []
   const logger = logMessagesTo(warnings, 'warn')
   await ensemble.start(alone, { logger })
-  const isExpected = (text: string) => /can't follow the leader, .* restored in its folder alone/.test(text)
+  const isExpected = (text: string) => /can't follow the leader, .* backup was restored/.test(text)
   await until('a warning', () => warnings.some(isExpected))
   t.false(
     warnings.some((text) => /no log found/.test(text)),

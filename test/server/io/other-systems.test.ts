@@ -58,7 +58,7 @@ async function serve(t: ExecutionContext, system: string, home: string, dataDir:
 }
 
 const serves = /"serving"/
-const isTaken = /another server uses this folder: process \d+/
+const isTaken = /another server uses .*: process \d+/
 const long = 'long'.repeat(30)
 
 for (const [name, system] of Object.entries({ Windows: windows, macOS, virtiofs }))

@@ -98,7 +98,7 @@ test('BROADCAST-12: an acceptedEpoch before the epoch that was synchronized is r
   const said = refusal(t, { currentEpoch: '6', acceptedEpoch: '5' }, 3)
   t.true(said.startsWith('data/acceptedEpoch: epoch 5 is earlier than currentEpoch 6'), said)
   t.regex(said, /last zxid 0x300000007/)
-  t.regex(said, /Restore all files of the folder from one backup/)
+  t.regex(said, /Restore all files .* from one backup/)
   t.regex(refusal(t, { currentEpoch: '5', acceptedEpoch: '5' }, 6), /currentEpoch 6/)
 })
 

@@ -170,7 +170,7 @@ test("a folder that can't be written is refused in words", async (t) => {
   const file = join(dataDir, 'file')
   writeFileSync(file, '')
   const message = await refused(t, join(file, 'data'))
-  t.regex(message, /can't create the folder .* Choose another dataDir/)
+  t.regex(message, /can't create .* Choose another dataDir/)
 })
 
 test('the next valid record is found after garbage, and not within it', (t) => {

@@ -70,11 +70,11 @@ export const memberSettings = {
   minNotificationInterval: decodedInt('fastleader.minNotificationInterval', 200, {
     min: 1,
     about:
-      'Milliseconds without a message after which a server that looks for a leader repeats its vote. They double each time.',
+      'Milliseconds without a message after which a server that looks for a leader repeats its vote. The interval doubles each time.',
   }),
   maxNotificationInterval: decodedInt('fastleader.maxNotificationInterval', 60_000, {
     min: 1,
-    about: 'The limit of these milliseconds.',
+    about: 'The maximum of that interval, in milliseconds.',
   }),
   cnxTimeout: int('cnxTimeout', 5000, {
     about:
@@ -104,7 +104,7 @@ export const memberSettings = {
   syncEnabled: either(
     flag('syncEnabled', true, {
       about:
-        'Whether an observer writes a log and snapshots while it serves. With `false` it stores data only when it joins a leader, and needs more after a restart.',
+        'Whether an observer writes a log and snapshots while it serves. With `false` it stores data only when it joins a leader, so it has more to catch up on after a restart.',
     }),
     flag('observer.syncEnabled', true, { about: 'Another name of `syncEnabled`.' }),
   ),

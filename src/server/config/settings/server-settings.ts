@@ -19,7 +19,7 @@ const throttleSettings = {
       'Milliseconds. A request that has waited longer for `request_throttle_max_requests` fails with ThrottledOp; 0 for never.',
   }),
   requestStaleLatencyCheck: flag('request_stale_latency_check', false, {
-    about: 'Whether a request is stale that has waited longer than its session’s timeout.',
+    about: 'Whether a request counts as stale once it has waited longer than its session’s timeout.',
   }),
   requestThrottleDropStale: flag('request_throttle_drop_stale', true, {
     about: 'Whether a stale request is dropped, and its connection closed.',
@@ -31,7 +31,7 @@ const throttleSettings = {
   largeRequestMaxBytes: decodedInt('largeRequestMaxBytes', 104_857_600, {
     min: 1,
     about:
-      'Bytes that all large requests in progress may have. A request that exceeds them closes its connection.',
+      'The limit of the total bytes of all large requests in progress. If a request exceeds it, its connection is closed.',
   }),
   connectionThrottleTokens: decodedInt('connection_throttle_tokens', 0, {
     about:
@@ -47,16 +47,16 @@ const throttleSettings = {
   connectionThrottleFreezeTime: decodedInt('connection_throttle_freeze_time', -1, {
     min: -1,
     about:
-      'Milliseconds between changes of a probability with which connections are closed although there are tokens; -1 for no such probability.',
+      'The server can also close new connections at random while tokens remain. This is the time between adjustments of that probability, in milliseconds; -1 turns the random closing off.',
   }),
   connectionThrottleDropIncrease: decimal('connection_throttle_drop_increase', 0.02, {
     about: 'The increase of that probability when all tokens are taken.',
   }),
   connectionThrottleDropDecrease: decimal('connection_throttle_drop_decrease', 0.002, {
-    about: 'Its decrease when few tokens are taken.',
+    about: 'The decrease of that probability when few tokens are taken.',
   }),
   connectionThrottleDecreaseRatio: decimal('connection_throttle_decrease_ratio', 0, {
-    about: 'The part of the tokens that counts as few.',
+    about: 'The fraction of the tokens that counts as few, for `connection_throttle_drop_decrease`.',
   }),
   connectionThrottleWeightEnabled: flag('connection_throttle_weight_enabled', false, {
     about:
@@ -113,12 +113,12 @@ const saslSettings = {
   /** AUTHENTICATION-41 */
   allowSaslFailedClients: flag('allowSaslFailedClients', false, {
     about:
-      'Whether a client that fails to authenticate by SASL may continue without, unless SASL is required.',
+      'Whether a client that fails to authenticate by SASL may continue unauthenticated, unless SASL is required.',
   }),
   /** AUTHENTICATION-23 */
   saslSuperUsers: either(
     superUsers('superUser', 'A SASL user who may do everything.'),
-    superUsers('superUser.*', 'More of them.'),
+    superUsers('superUser.*', 'Further SASL users who may do everything.'),
   ),
   saslSuperPassword: optional('SASLAuthenticationProvider.superPassword', {
     default: 'that of the JAAS file',
@@ -199,7 +199,7 @@ const adminSettings = {
   adminPort: int('admin.serverPort', -1, {
     max: 65_535,
     default: '8080; any free one if `clientPort` is 0',
-    about: 'The port for HTTP. If another program has it, the server warns and runs without.',
+    about: 'The port for HTTP. If it is in use, the server logs a warning and runs without the admin server.',
   }),
   adminAddress: parsed('admin.serverAddress', '127.0.0.1', {
     expects: 'an address of this machine',
@@ -296,7 +296,8 @@ const accessSettings = {
     default: 'true',
     otherwise: 'false',
     expects: 'true or false',
-    about: 'Whether the digest scheme is offered. Without it, nobody has the permissions of its users.',
+    about:
+      'Whether the digest scheme is offered. If it is not, ACL entries of that scheme grant nothing to anyone.',
     read: (value) => (/^(true|false)$/i.test(value) ? value.toLowerCase() === 'false' : undefined),
   }),
   /** WIRE-58 */
@@ -333,12 +334,12 @@ function hoursOf(text: string): number | undefined {
 /** In the order of the documentation. */
 export const serverSettings = {
   dataDir: text('dataDir', './zoospec-data', {
-    expects: 'the path of a folder',
+    expects: 'the path of a directory',
     about: 'Snapshots, and the transaction log unless `dataLogDir` is set.',
   }),
   dataLogDir: optional('dataLogDir', {
     default: '`dataDir`',
-    expects: 'the path of a folder',
+    expects: 'the path of a directory',
     about: 'The transaction log. A dedicated disk makes writes faster.',
   }),
   clientPort: int<number | null>('clientPort', 2181, {
@@ -380,7 +381,8 @@ export const serverSettings = {
   maxCnxns: decodedInt('maxCnxns', 0, { about: 'The limit of all connections; 0 for none.' }),
   globalOutstandingLimit: decodedInt('globalOutstandingLimit', 1000, {
     min: 1,
-    about: 'Requests in progress. At this limit the server takes no more from connections that have some.',
+    about:
+      'The limit of requests in progress. At this limit, the server accepts no further requests from connections that already have one in progress.',
   }),
   juteMaxBuffer: decodedInt('jute.maxbuffer', 0xfffff, {
     min: 1,
@@ -406,7 +408,7 @@ export const serverSettings = {
   }),
   groupCommit: flag('groupCommit.enabled', true, {
     about:
-      'Whether a leader or standalone server may delay writes by up to one fsync, so that more clients share the next one. Only zoospec has this key. Write it as `zookeeper.groupCommit.enabled`, or Apache takes it for a quorum’s group and doesn’t start.',
+      'Whether a leader or standalone server may delay writes by up to one fsync, so that more clients share the next one. Only zoospec has this key. Write it as `zookeeper.groupCommit.enabled`, because Apache mistakes any key that begins with `group` for a quorum’s group, and then doesn’t start.',
   }),
   fsyncWarningThresholdMs: decodedInt('fsync.warningthresholdms', 1000, {
     about: 'Milliseconds. A slower sync of the log is reported as a warning.',
@@ -414,7 +416,7 @@ export const serverSettings = {
   snapRetainCount: int('autopurge.snapRetainCount', 3, {
     min: -(2 ** 31),
     about:
-      'Snapshots that a purge keeps, with their logs; at least 3. A folder `dropped.…` is removed when it is older than all of them.',
+      'Snapshots that a purge keeps, with their logs; at least 3. A directory `dropped.…` is removed when it is older than all of them.',
   }),
   purgeInterval: parsed('autopurge.purgeInterval', 0, {
     expects: 'a whole number of hours, or one with the unit ms, s, m, h or d',
@@ -429,12 +431,12 @@ export const serverSettings = {
   }),
   dataDirAutocreate: flag('datadir.autocreate', true, {
     about:
-      'Whether a missing `version-2` is created in `dataDir` and `dataLogDir`. With `false` the server doesn’t start without it: the disk may not be mounted.',
+      'Whether a missing `version-2` is created in `dataDir` and `dataLogDir`. With `false`, the server refuses to start without that directory, which protects against a disk that isn’t mounted.',
   }),
   /** ELECTION-22 */
   dbAutocreate: flag('db.autocreate', true, {
     about:
-      'Whether an empty folder means a new server. With `false`, a new server needs a file `initialize` in `dataDir`. Without the file, a standalone server doesn’t start, and a member doesn’t vote until a leader has sent it the data.',
+      'Whether an empty directory means a new server. With `false`, a new server needs a file `initialize` in `dataDir`. Without the file, a standalone server doesn’t start, and a member doesn’t vote until a leader has sent it the data.',
   }),
   snapshotCompression: parsed<Compression>('snapshot.compression.method', 'checked', {
     default: 'none',
@@ -447,7 +449,8 @@ export const serverSettings = {
       'Whether logs and snapshots have a digest of the tree. Servers compare it when they replay a log and when they apply what a leader proposes, and log each difference.',
   }),
   serializeLastProcessedZxid: flag('serializeLastProcessedZxid.enabled', true, {
-    about: 'Whether a snapshot has its zxid beside the digest, for a restoration without the file’s name.',
+    about:
+      'Whether a snapshot stores its zxid alongside the digest, so that it can be restored without knowing the file’s name.',
   }),
   ...tlsSettings,
   ...accessSettings,

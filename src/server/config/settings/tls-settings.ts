@@ -33,7 +33,7 @@ function store(key: string, { keyStore: initial }: TlsSettings, content: string)
     parsed<string | null>(`${key}.${name}`, null, { expects, about, read: (value) => value || null })
   return combined(initial, {
     location: part('location', 'the path of a file', content),
-    password: part('password', 'a password', 'Its password.'),
+    password: part('password', 'a password', 'The password of that store.'),
     passwordPath: part('passwordPath', 'the path of a file', 'A file whose content overrides that password.'),
     type: parsed<StoreType | null>(`${key}.type`, null, {
       expects: 'PEM, PKCS12 or JKS',
@@ -55,7 +55,7 @@ export function ssl(prefix: TlsSettings['prefix'], others: string): Setting<TlsS
     keyStore: store(
       `${prefix}keyStore`,
       initial,
-      'The certificate of this server with its chain, and its private key. It can have one for each kind of key.',
+      'The certificate of this server with its chain, and its private key. The file can contain one certificate for each kind of key.',
     ),
     trustStore: store(`${prefix}trustStore`, initial, `The certificates of ${others}, or of their CAs.`),
     clientAuth: parsed(`${prefix}clientAuth`, initial.clientAuth, {
@@ -116,13 +116,14 @@ export const tlsSettings = {
     max: 65_535,
     default: 'none',
     about:
-      'The port for clients that use TLS; 0 picks a free one. Without a `clientPort` it is the only one.',
+      'The port for clients that use TLS; 0 picks a free one. If `clientPort` is not set, this is the only port for clients.',
   }),
   secureClientPortAddress: address('secureClientPortAddress', '127.0.0.1', {
     about: 'The address to listen on for TLS, written as `clientPortAddress`.',
   }),
   clientPortUnification: flag('client.portUnification', false, {
-    about: 'Whether `clientPort` accepts TLS and plain text, to move clients one after the other.',
+    about:
+      'Whether `clientPort` accepts both TLS and plain text, so that you can move clients to TLS one at a time.',
   }),
   tls: ssl('ssl.', 'clients'),
   clientCertReload: flag('client.certReload', false, {
@@ -130,7 +131,7 @@ export const tlsSettings = {
   }),
   outstandingHandshakeLimit: decodedInt('netty.server.outstandingHandshake.limit', -1, {
     min: -1,
-    about: 'TLS handshakes in progress. Connections beyond are closed; 0 or less for no limit.',
+    about: 'The limit of TLS handshakes in progress. Further connections are closed; 0 or less for no limit.',
   }),
   x509SuperUser: optional('X509AuthenticationProvider.superUser', {
     expects: 'the subject of a certificate, such as CN=admin,O=Example',

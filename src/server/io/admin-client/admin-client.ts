@@ -27,7 +27,7 @@ export async function downloadSnapshot(
     if (error instanceof AdminError) throw error
     throw (
       (await exchange.unhandled(error)) ??
-      new AdminError(`${origin} has not sent the whole snapshot: ${reasonOf(error)}`)
+      new AdminError(`${origin} has not sent the entire snapshot: ${reasonOf(error)}`)
     )
   } finally {
     exchange.end()
@@ -88,8 +88,8 @@ export async function uploadSnapshot(
     // RESTORATION-11: a server changes nothing before it has the whole snapshot.
     throw new AdminError(
       exchange.isSent
-        ? `${origin} has the whole backup, but its answer is missing (${reasonOf(error)}). ${unknown}`
-        : `nothing is restored: ${origin} has not read the whole backup: ${reasonOf(error)}`,
+        ? `${origin} has received the entire backup, but its response is missing (${reasonOf(error)}). ${unknown}`
+        : `nothing is restored: ${origin} has not read the entire backup: ${reasonOf(error)}`,
     )
   } finally {
     exchange.end()

@@ -165,7 +165,7 @@ class ConfigurationFolder implements ListCopies {
       // A `zoo.cfg` that is mounted as a single file can't be replaced.
       const advice =
         code === 'EBUSY'
-          ? 'mount its folder instead of the file'
+          ? 'mount its directory instead of the file'
           : `let this server write to ${dirname(this.zooCfg)}`
       this.logger.warn(
         {},

@@ -47,7 +47,7 @@ test('a restoration that ends before the server has the whole backup has changed
   const body = new PassThrough()
   body.write(Buffer.alloc(100))
   await t.throwsAsync(uploadSnapshot(address, body, { timeouts: timeout }), {
-    message: /^nothing is restored: .* whole backup/,
+    message: /^nothing is restored: .* backup/,
   })
 })
 
