@@ -44,7 +44,7 @@ export const tasks: Readonly<Record<string, Task>> = {
   test: { about: 'runs the quick tests, or the named ones', command: tests() },
   watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
   night: {
-    about: 'runs a part of the night, for --minutes N; the next call continues',
+    about: 'runs a part of the nightly run, for --minutes N; the next call continues',
     command: tool('test-runner/night-part'),
   },
   soak: {
@@ -140,7 +140,7 @@ export const fromSources: Readonly<Record<string, Task>> = {
     about: 'the diagrams, and the pages of docs/machines',
     command: tool('generate/renew-diagrams'),
   },
-  architecture: { about: 'the picture of the layers', command: ['tools/lint/layer-picture.js'] },
+  architecture: { about: 'the diagram of the layers', command: ['tools/lint/layer-picture.js'] },
   'model-features': { about: 'the features of each model', command: tool('generate/model-features') },
   deviations: {
     about: 'the lists of Apache’s bugs, from the notes of the rules',

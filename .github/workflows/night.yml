@@ -1,4 +1,4 @@
-# Runs all tests with all their runs and seeds, once a night: before a change lands, some of them run in part.
+# Runs all tests with all their runs and seeds, once a night. The pre-merge checks run only a part of some of them.
 # It also runs Apache's earlier releases, and the upgrades from them.
 name: Night
 on:

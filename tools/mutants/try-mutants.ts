@@ -17,7 +17,7 @@ import { makeWorkspace, type Workspace } from './workspace.js'
 
 const usage = `usage: npm run mutants -- [options]
   --model           run only the model test of each mutant's subsystem
-  --generated N     try N of Stryker's mutants in each core folder, instead of the listed ones
+  --generated N     try N of Stryker's mutants in each directory of src/core, instead of the listed ones
   --conform         run only \`zoospec conform\`, on the mutants that clients can notice
   --subsystem NAME  only mutants of this subsystem, such as watcher
   --only TEXT       only mutants whose id or rule contains TEXT; may be repeated

@@ -64,7 +64,9 @@ function listFileJobs(): readonly FileJob[] {
 async function runPart(minutes: number): Promise<number> {
   const uncommitted = listUncommitted()
   if (uncommitted !== '')
-    return refuse(`${uncommitted}\nThe parts of a night test one commit: commit or remove these changes.`)
+    return refuse(
+      `${uncommitted}\nAll parts of a nightly run must test the same commit: commit or remove these changes.`,
+    )
   const { run, results } = continueOrBegin()
   const hasPassed = (job: string): boolean => results.some((each) => each.job === job && each.failed === 0)
   const hasRun = (job: string): number => Number(results.some((each) => each.job === job))
