@@ -15,7 +15,7 @@ export interface ElectionWorld {
   readonly synchronized?: readonly boolean[]
   /** Each server's current epoch and last zxid. */
   readonly histories: readonly History[]
-  /** `channels[from][to]`, oldest first. */
+  /** `channels[from][to]` lists the notifications that are in transit from one server to another, the oldest first. */
   readonly channels: readonly (readonly (readonly Notification[])[])[]
   /** `sent[from][to]` is the last notification sent. It is kept only if the model resends it to a restarted server (`repeats`). */
   readonly sent: readonly (readonly (Notification | null)[])[]

@@ -12,7 +12,7 @@ export function formatVote({ leader, zxid, peerEpoch }: Vote): string {
   return `(${leader}, ${formatZxid(zxid)}${peerEpoch === epochOf(zxid) ? '' : `, epoch ${peerEpoch}`})`
 }
 
-/** `9`, or `0x200000009` with an epoch. */
+/** Formats a zxid of epoch 0 as a decimal number, such as `9`, and any other in hexadecimal, such as `0x200000009`. */
 export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxid) : `0x${zxid.toString(16)}`)
 
 /**
@@ -22,7 +22,10 @@ export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxi
 const notificationFields = ['state', 'vote', 'round', 'from', 'type']
 const localFields = ['value', 'server', 'outbox', ...Object.keys(nothingKnown)]
 
-/** `looking (3, 9) in round 1`; fields of variants come at the end. */
+/**
+ * Formats a notification, for example as `looking (3, 9) in round 1` for a vote for server 3 with the last zxid 9. If a user's
+ * variant of the protocol has added fields, they follow at the end.
+ */
 export function formatNotification(notification: Notification): string {
   const { state, vote, round } = notification
   const added = formatFields(addedFields(notification, notificationFields))
@@ -38,7 +41,10 @@ export interface Shown {
   readonly established: readonly { readonly from: number; readonly state: string; readonly vote: Vote }[]
 }
 
-/** `looking.collecting (3, 9) in round 1, heard 2 (2, 9)`. */
+/**
+ * Formats a server's state, its own vote, and the votes that it has received. An example is
+ * `looking.collecting (3, 9) in round 1, heard 2 (2, 9)`, in which each vote is a candidate's id and its last zxid.
+ */
 export function formatServer(shown: Shown): string {
   const { value, round, vote, received, established } = shown
   const added = formatFields(addedFields(shown, localFields))

@@ -11,7 +11,7 @@
 import { setup } from 'xstate'
 
 export interface LocalSessionContext {
-  /** `localSessionsUpgradingEnabled` */
+  /** Whether a local session may be upgraded to a global one. It is the setting `localSessionsUpgradingEnabled`. */
   readonly mayBecomeGlobal: boolean
 }
 

@@ -139,7 +139,7 @@ export const register = (
     ? applyEvent(watches, connection, path, { type: reads[op], err }, effect)
     : unchanged(watches, 'WATCHER-20')
 
-/** `addWatch`: whether or not the node exists (WATCHER-25, WATCHER-26). */
+/** Handles `addWatch`, which sets its watch whether or not the znode exists (WATCHER-25, WATCHER-26). */
 export const addWatch = (
   watches: Watches,
   connection: ConnectionId,

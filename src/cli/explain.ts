@@ -24,7 +24,7 @@ export const syntax = defineSyntax({
   ZOOKEEPER-4643     a known bug, also by its number alone
   observer           a term: its meaning, and the rules that mention it
   'Len error 4096'   a line or stack trace from Apache's log: its meaning, and whether it is harmless
-  "ephemeral quota"  other words: the rules that contain all of them, or else the rarest of up to 3 keywords
+  "ephemeral quota"  any other words: the rules that contain all of them
 Exit code 0: found; 1: nothing found.`,
   positional: { max: Infinity },
   flags: { json: flag.toggle('print the result as JSON') },

@@ -27,7 +27,7 @@ const byEquality: Pick<Scheme, 'matches' | 'clientKeys' | 'entryKeys'> = {
   entryKeys: (id) => [id],
 }
 
-/** `user:base64(sha1(user:password))`. */
+/** The scheme for users with a password. Its ids have the form `user:base64(sha1(user:password))`. */
 const digest: Scheme = {
   // ACL-42: empty parts at the end don't count.
   isValid: (id) => /^[^:]*:[^:]+:*$/.test(id),
