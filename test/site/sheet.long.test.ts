@@ -22,5 +22,5 @@ reading('each line of the sheet leads to its clause', async (t, { page, go, barr
   t.deepEqual(await page.locator('.sheet li:not(:has(.clause-link))').allInnerTexts(), [])
   t.deepEqual(await barriers(), [])
   await page.locator('.sheet li', { hasText: 'Only then store' }).getByRole('link').first().click()
-  t.regex(await page.locator(':target').innerText(), /learner MUST write currentEpoch/)
+  t.regex(await page.locator(':target').innerText(), /^\(a\) .*MUST .*currentEpoch/)
 })

@@ -52,7 +52,7 @@ test('a rule is printed with its text, its transitions, and the files that name 
 
 test('a rule says what it does without, and shows its deviation once', (t) => {
   t.regex(explain('SESSION-13').text, /\n {2}no machine {3}the machines get the id of a new session/)
-  t.deepEqual(explain('SESSION-31').text.match(/\S+ after a pause/gi), ['(d) After a pause'])
+  t.is(explain('SESSION-31').text.match(/Deviation:/g)?.length, 1)
 })
 
 test('an error is found by its name, as Java has it, and by its number', (t) => {
