@@ -16,16 +16,19 @@ export const syntax = defineSyntax({
     'Draws every state machine of the spec and of the server, with the event, guard, actions and rules of each transition. In the format svg, it also writes the simpler diagrams that describe the transitions in plain words.',
   flags: {
     out: flag.required(
-      flag.outputFolder('the directory for the files, which is created if it is missing'),
+      flag.outputFolder('write the diagrams to DIR, which is created if it is missing'),
       'diagrams needs --out DIR',
     ),
     format: flag.choice(
       'FORMAT',
-      "svg, mermaid (Markdown pages), dot (Graphviz) or json (Stately's tools)",
+      "write svg, mermaid (Markdown pages), dot (for Graphviz) or json (for Stately's xstate tools)",
       formats,
       { default: 'svg' },
     ),
-    only: flag.text('NAME', 'draw only one diagram, such as spec-session or poster-session'),
+    only: flag.text(
+      'NAME',
+      "draw only one diagram, such as spec-session (the spec's session machine) or poster-session (the same in plain words)",
+    ),
   },
 })
 

@@ -15,7 +15,7 @@ const groups = {
     ),
     verb(
       'shell',
-      "run zkCli.sh's commands on any ZooKeeper, or watch the machines of three servers",
+      "run zkCli.sh's commands on any ZooKeeper, or on three simulated servers that show their steps",
       () => import('./shell/shell-verb.js'),
     ),
     verb('explain', 'look up a rule, error, operation or message', () => import('./explain.js')),
@@ -29,7 +29,7 @@ const groups = {
     ),
     verb(
       'prove',
-      'prove that the abstract protocol loses no write, for any number of servers',
+      'prove that an abstract version of Zab loses no committed write, for any number of servers',
       () => import('./prove/prove-verb.js'),
     ),
     verb(
@@ -61,7 +61,11 @@ const groups = {
       () => import('./conform-client/conform-client-verb.js'),
     ),
     verb('proxy', 'check the traffic between clients and a server', () => import('./proxy/proxy-verb.js')),
-    verb('trace check', 'check the trace of a server', () => import('./trace-check/trace-check-verb.js')),
+    verb(
+      'trace check',
+      "check a server's recorded events against the rules",
+      () => import('./trace-check/trace-check-verb.js'),
+    ),
     printing(
       verb(
         'traces',
@@ -85,7 +89,7 @@ const groups = {
     verb('status', 'report whether a server serves clients', () => import('./status/status-verb.js')),
     verb(
       'configuration',
-      'check a zoo.cfg, or print its reference',
+      'check a zoo.cfg, or describe all its keys',
       () => import('./configuration/configuration-verb.js'),
     ),
   ],

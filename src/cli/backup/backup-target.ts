@@ -15,12 +15,12 @@ import { UsageError } from '../usage.js'
 export const targetFlags = {
   auth: flag.text(
     'USER:PASSWORD',
-    "a user with all permissions on / (default: $ZOOSPEC_AUTH, or else this machine's address)",
+    "authenticate as this user, who needs all permissions on / (default: $ZOOSPEC_AUTH, or else authenticate by this machine's IP address)",
   ),
   cacert: flag.text('FILE', "for https: the CA that signed the admin server's certificate"),
   cert: flag.text('FILE', 'for https: the client certificate, in PEM, PKCS12 or JKS'),
   key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),
-  pass: flag.text('PASSWORD', 'the password of these files (default: $ZOOSPEC_PASS)'),
+  pass: flag.text('PASSWORD', 'the password of the certificate and key files (default: $ZOOSPEC_PASS)'),
   'log-dir': flag.text('DIR', 'the server’s dataLogDir, if it keeps its logs outside its dataDir'),
 }
 

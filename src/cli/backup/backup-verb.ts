@@ -25,7 +25,10 @@ export const syntax = defineSyntax({
 Exit codes: 0: saved; 2: not saved.`,
   positional: { max: 1 },
   flags: {
-    out: flag.text('FILE', 'the new file (default snapshot.ZXID in this directory); it must not exist'),
+    out: flag.text(
+      'FILE',
+      'write the backup to FILE, which must not exist yet (default: snapshot.ZXID in the current directory)',
+    ),
     before: flag.custom(
       'ZXID|TIME',
       'with DIR: save the tree as it was before a transaction, or before a time such as "2026-12-22 14:44:20" (UTC)',

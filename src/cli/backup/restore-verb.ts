@@ -27,14 +27,16 @@ export const syntax = defineSyntax({
 http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, pass its dataDir instead.
 A running server of Apache ZooKeeper is refused: stop it, and pass its dataDir.
 The earlier files are kept in the directory version-2/replaced.ZXID.
-Exit codes: 0: restored; 2: not restored, or unknown because the leader has changed.`,
+Exit codes: 0: restored; 2: not restored, or the outcome is unknown because the leader changed meanwhile.`,
   positional: { min: 1, max: 2, missing: 'zoospec restore needs a FILE' },
   flags: {
     ...targetFlags,
-    new: flag.toggle('DIR belongs to a new server: it may be missing, or contain other files'),
+    new: flag.toggle(
+      'set up a new server in DIR: accept a DIR that is missing, or that contains other files',
+    ),
     zxid: flag.custom(
       'ZXID',
-      'start at this zxid. Pass the highest that zoospec restore printed, if it printed different ones for the servers of an ensemble',
+      'with DIR: make the restored server start at this zxid. If restoring the servers of an ensemble printed different zxids, restore all of them again with the highest',
       readId,
     ),
   },

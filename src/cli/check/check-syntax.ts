@@ -13,50 +13,73 @@ const own = {
     'Common flags',
     flag.checkedFile(
       'FILE',
-      'check a protocol change, or each in a directory, at its bounds and at larger ones',
+      'check the protocol change in FILE, first within the bounds that FILE specifies, then at larger ones. Pass a directory to check every variant in it',
     ),
   ),
-  model: flag.inputFile('NAME', 'one model, a file with your own, or a procedure, FILE.txt (default: all)'),
-  upgrade: flag.toggle('mix old and new servers, and exit with 1 unless any order of upgrades is safe'),
-  out: flag.outputFolder('write report.md, a page for a pull request, and each counterexample to DIR'),
-  verbose: flag.toggle('also print statistics, the larger bounds, and what each step has changed'),
+  model: flag.inputFile(
+    'NAME',
+    "check only this model (default: all that apply). NAME can also be a file with your own model, or a .txt file with an operator's steps for changing the members",
+  ),
+  upgrade: flag.toggle(
+    'check a rolling upgrade to the variant, and exit with 1 unless every order of upgrades and rollbacks is safe',
+  ),
+  out: flag.outputFolder(
+    'write each counterexample to DIR, along with report.md, a summary for a pull request',
+  ),
+  verbose: flag.toggle(
+    'also print statistics, the larger bounds that were tried, and what each step has changed',
+  ),
 
-  'no-beyond': flag.under('Search less or more', flag.toggle('check a variant only within its own bounds')),
-  proof: flag.toggle('exit with 3 unless the machines stay within the proof, also at larger bounds'),
-  'raise-bounds': flag.toggle('continue with growing bounds until a violation is found'),
+  'no-beyond': flag.under(
+    'Search less or more',
+    flag.toggle('check a variant only within its own bounds, and skip the larger ones'),
+  ),
+  proof: flag.toggle(
+    'exit with 3 unless the protocol that zoospec prove has proved safe allows every explored step, also at larger bounds',
+  ),
+  'raise-bounds': flag.toggle('keep raising the bounds until a violation is found, or --minutes have passed'),
   rungs: flag.toggle('alias of --raise-bounds'),
-  minutes: flag.whole('N', 'time limit of --raise-bounds for each model', { default: 5 }),
-  bounds: flag.adding(flag.text('LIST', 'bounds for a model of your own: name=value,name=value')),
+  minutes: flag.whole('N', 'with --raise-bounds: spend at most N minutes on each model', { default: 5 }),
+  bounds: flag.adding(flag.text('LIST', 'set the bounds of a model of your own, as name=value,name=value')),
   depth: flag.whole('N', 'stop at paths of N steps (default: no limit)'),
   states: flag.whole('N', 'stop after N distinct states, or N steps of walks (default: no limit)'),
   'max-violations': flag.whole('N', 'stop after N different violations', { default: 1 }),
 
   walk: flag.under(
     'Sample a model that is too large',
-    flag.toggle('take random walks instead: may find a violation, proves nothing'),
+    flag.toggle(
+      'take random walks instead of exploring every state. They may find a violation, but prove nothing',
+    ),
   ),
   guided: flag.toggle('with --walk: continue from the rarest state so far, to reach deep histories'),
-  seed: flag.whole('N', 'seed of --walk (default {default}, or the next one with --after)', {
-    min: 0,
-    default: 1,
-  }),
-  after: flag.text('FILE', 'with --walk: continue from a merged report, and prefer its rare steps'),
+  seed: flag.whole(
+    'N',
+    'with --walk: use this random seed (default {default}, or the next unused one with --after)',
+    { min: 0, default: 1 },
+  ),
+  after: flag.text(
+    'FILE',
+    'with --walk: read the output of zoospec merge for earlier walks, and prefer the steps that they rarely took',
+  ),
 
   workers: flag.under(
     'Run for long, or on several machines',
-    flag.whole('N', 'worker threads (default: one for each processor)'),
+    flag.whole('N', 'use N worker threads (default: one for each processor)'),
   ),
   'max-memory': flag.whole('MB', 'stop when this process needs more memory (default: 85 % of the machine)', {
     min: 100,
   }),
-  checkpoint: flag.outputFolder('save checkpoints in DIR'),
+  checkpoint: flag.outputFolder('save the progress in DIR, so that --resume can continue the run'),
   resume: flag.toggle('continue from the checkpoint in --checkpoint DIR'),
   ...partFlags,
-  cluster: flag.text('URL', 'with --shard: N processes explore one model, through this Redis server'),
+  cluster: flag.text(
+    'URL',
+    'with --shard I/N: let the N processes explore one model together, exchanging states through this Redis server',
+  ),
 
   all: flag.under(
     'Other output',
-    flag.toggle('show every step, also those before the first request or fault'),
+    flag.toggle('show every step of a counterexample, including those before the first request or fault'),
   ),
   json: flag.toggle('print JSON, one line for each model'),
 }
@@ -70,9 +93,12 @@ const oneWalk =
 export function checkSyntax(models: readonly ModelOption[]) {
   return defineSyntax({
     usage: 'check [--model NAME] [--variant FILE] [--BOUND N ...] [--walk]',
-    about: `Explores every state that the spec can reach within the bounds, and checks invariants and goals.
-Exit codes: 0 no violation; 1 a violation; 2 a usage error, or a function failed; 3 nothing is
-proved: the run stopped early, the variant was not exercised, or with --proof it leaves the proof.`,
+    about: `Explores every state that the spec can reach within bounds, which are limits such as --servers 3.
+It checks that invariants always hold, and that goals, such as electing a leader, stay reachable.
+A model is a part of the spec, such as the election. A variant is a file that changes the spec.
+Exit codes: 0: no violation; 1: a violation; 2: a usage error, or an error in the model or variant;
+3: inconclusive, because the run stopped early, the variant's change never took effect, or the
+comparison that --proof asks for didn't pass.`,
     flags: { ...boundFlags([...models, procedures, ownRecipes]), ...own },
     adviseOn: (argument) => adviseFlag(argument, models),
     moreHelp: (args) =>

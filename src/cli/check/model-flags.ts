@@ -34,7 +34,7 @@ export function formatModelHelp(
   return [
     ...wrapWords(`Models: ${names.join(', ')}.`, helpWidth),
     name === '' || isModelFile(name)
-      ? '--model NAME --help describes a model, and lists its bounds, such as --servers N.'
+      ? '--model NAME --help describes a model, and lists its bounds: limits on its size, such as --servers N.'
       : `There is no model ${name}${didYouMean(name, names)}`,
   ].join('\n')
 }

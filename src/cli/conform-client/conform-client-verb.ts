@@ -20,21 +20,23 @@ const needsLaunch = "conform client needs --launch 'COMMAND {servers}', which st
 export const syntax = defineSyntax({
   usage: "conform client --launch 'COMMAND {servers}' [--only TEXT] [--minutes M] [--waive FILE] [--json]",
   about: `Tests a ZooKeeper client library. The suite acts as the server, and delays, drops, truncates and corrupts replies.
-An adapter drives the client through lines of JSON (docs/testing-a-client.md).
-Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the adapter doesn't work, or no case ran.`,
+It controls the library through an adapter, a small program that reads calls and prints results as lines of JSON (docs/testing-a-client.md).
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the adapter doesn't work, or no case ran.`,
   flags: {
     launch: flag.required(
       flag.text(
         'COMMAND',
-        "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the directory of the bundled adapters",
+        "start your client's adapter with this command, in which {servers} is HOST:PORT[,HOST:PORT...], and {adapters} is the directory of the bundled adapters",
       ),
       needsLaunch,
     ),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as CLIENT-33; repeatable'),
-    minutes: flag.whole('M', 'after the cases, run more random programs with random faults for M minutes', {
-      max: 999,
-    }),
-    seed: flag.whole('N', 'the seed of those programs', { max: 1e9 }),
+    minutes: flag.whole(
+      'M',
+      'after the cases, keep testing for M minutes with random sequences of calls and faults',
+      { max: 999 },
+    ),
+    seed: flag.whole('N', 'with --minutes: use this random seed, to repeat an earlier run', { max: 1e9 }),
     'reply-timeout': flag.formerly(
       'patience',
       flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),

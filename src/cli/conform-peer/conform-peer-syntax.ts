@@ -12,13 +12,13 @@ export const syntax = defineSyntax({
   usage:
     "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
   about: `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
-With --real all members are your servers: the suite delays their packets and crashes them according to a scenario, then checks their data.
-Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be started, or no case ran.`,
+With --real all members are your servers: the suite delays their packets and crashes them according to a scenario (a recorded sequence of messages and faults), then checks their data.
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the server can't be started, or no case ran.`,
   flags: {
     launch: flag.required(
       flag.text(
         'COMMAND',
-        'starts your server in the foreground; {config} is its zoo.cfg, {dir} its directory, {port} its client port, {sid} its id',
+        "start your server with this command, which must stay in the foreground. In it, {config} is the zoo.cfg, {dir} the data directory, {port} the client port, and {sid} the server's id",
       ),
       "conform peer needs --launch 'COMMAND', which starts your server",
     ),
@@ -37,15 +37,19 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'after the cases, run N generated schedules, which are random sequences of messages and faults',
       { max: 9999, default: 0 },
     ),
-    walk: flag.whole('N', 'run only schedule N of --seed, and no cases', { max: 9999 }),
+    walk: flag.whole(
+      'N',
+      'repeat one schedule of --walks: run only number N of those that --seed generates, and no cases',
+      { max: 9999 },
+    ),
     seed: flag.whole('N', 'the seed of the generated schedules (default: random; 1 with --shard)', {
       max: 1e9,
     }),
-    shorten: flag.whole('S', 'seconds for shrinking a failing schedule; 0 disables shrinking', {
-      min: 0,
-      max: 9999,
-      default: 20,
-    }),
+    shorten: flag.whole(
+      'S',
+      'spend up to S seconds on removing needless steps from a failing schedule; 0 leaves it as it is',
+      { min: 0, max: 9999, default: 20 },
+    ),
     'tick-time': flag.whole('MS', 'tickTime of the servers in milliseconds', { max: 60_000, default: 200 }),
     'reply-timeout': flag.formerly(
       'patience',
@@ -67,7 +71,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     ),
     scenario: flag.checkedFile(
       'FILE',
-      'with --real: a counterexample of zoospec check --out (default: all of docs/findings/ for N servers)',
+      'with --real: replay only this scenario, a counterexample that zoospec check --out wrote (default: every scenario for N servers in docs/findings/)',
     ),
     tries: flag.whole('N', 'with --real: repeat a scenario up to N times, until it fails', {
       max: 100,
@@ -77,7 +81,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'with --real and --scenario: copy the servers’ directories to DIR at the end, for zoospec postmortem',
     ),
     ...partFlags,
-    after: flag.text('FILE', 'with --walks: the merged report of earlier schedules. Continue with new seeds'),
+    after: flag.text(
+      'FILE',
+      'with --walks: read the output of zoospec merge for earlier runs, and continue with seeds that they did not use',
+    ),
     ...reportFlags,
   },
   constraints: [

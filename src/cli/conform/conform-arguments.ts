@@ -10,7 +10,7 @@ import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
-import { isQuick, leftOutByQuick } from '../../conform/suite/quick-cases.js'
+import { isQuick } from '../../conform/suite/quick-cases.js'
 import type { SuiteOptions } from '../../conform/suite/run-suite.js'
 import { type StatedSettings, configuredKeys } from '../../conform/suite/target/configured.js'
 import { releases } from '../../conform/suite/target/releases.js'
@@ -35,10 +35,12 @@ export const syntax = defineSyntax({
     'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--repeat N] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. To test an ensemble, list the addresses of all its servers.
 The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
-Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the server can't be reached, or no case ran.`,
   positional: { max: 1 },
   flags: {
-    quick: flag.toggle(`run only the hand-written test cases, and leave out ${leftOutByQuick}`),
+    quick: flag.toggle(
+      'run only the hand-written test cases that put little load on the server. This skips all generated cases, and those that test thousands of znodes, racing clients, crashes during writes, replication, or log and snapshot files',
+    ),
     level: flag.choice(
       'core',
       'run only the basic cases: handshake, ping, and creating, reading, changing and deleting znodes',
@@ -55,15 +57,18 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       'RULE|TEXT',
       'skip cases of this rule, or with this text in their name; repeatable',
     ),
-    case: flag.checkedFile('FILE', 'run your own cases, or one copied from a report'),
+    case: flag.checkedFile(
+      'FILE',
+      'run the test cases in FILE instead of the built-in ones. Write them yourself, or copy one from a report',
+    ),
     variant: flag.checkedFile(
       'FILE',
-      'expect the responses of this variant of the spec. Requests that the variant adds are not sent',
+      'test the server against the spec as changed by FILE (a variant). If the variant adds new kinds of requests, those are not sent',
     ),
     without: flag.adding(
       flag.custom(
         'NAMES',
-        `features that the server lacks: ${Object.keys(features).join(', ')}`,
+        `skip the tests of features that the server lacks. NAMES is a comma-separated list of: ${Object.keys(features).join(', ')}`,
         readFeatures,
       ),
     ),
@@ -75,20 +80,26 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     configured: flag.adding(
       flag.custom(
         'KEY=VALUE,...',
-        `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
+        `tell the suite how the server is configured, so that it can test that the server obeys these settings. The keys are: ${Object.keys(configuredKeys).join(', ')}`,
         readConfigured,
       ),
     ),
-    minutes: flag.whole('M', 'after the cases, run random programs and further combinations for M minutes', {
-      max: 9999,
-    }),
-    seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
+    minutes: flag.whole(
+      'M',
+      'after the cases, keep testing for M minutes with random sequences of requests, and with generated cases that combine features and conditions',
+      { max: 9999 },
+    ),
+    seed: flag.whole('N', 'with --minutes: use this random seed, to repeat an earlier run', { max: 1e9 }),
     repeat: flag.whole(
       'N',
-      'run the cases N times, to record a baseline that accepts the failures that come and go',
+      'run the cases N times, so that a report saved for --baseline also includes intermittent failures',
       { max: 100, default: 1 },
     ),
-    compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
+    compare: flag.custom(
+      'HOST:PORT',
+      'run the cases on this second server too, and print only where the two servers differ',
+      readAddresses,
+    ),
     'reply-timeout': flag.formerly(
       'patience',
       flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
@@ -107,18 +118,21 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     // Cases name servers by one digit.
     servers: flag.whole('N', 'with --launch: start an ensemble of N servers', { max: 9, default: 1 }),
     all: flag.toggle(
-      'with --launch: run four suites with one report: a single server, an ensemble of 3, conform peer, and conform peer --real 3',
+      'with --launch: test the server in four ways, and print one report. It is tested through its client port, (1) alone and (2) in an ensemble of three; (3) as a member of an ensemble whose other members the suite plays; and (4) in an ensemble of three that is driven through known failure scenarios',
     ),
     'exec-kill': flag.text(
       'COMMAND',
-      'the command that kills a running server. It can use {host}, {port} and {server}, which is 1, 2, ... in the order of the addresses',
+      'test crashes of servers that you run yourself, using this command to kill one. It can contain {host}, {port} and {server}, which is 1, 2, ... in the order of the addresses',
     ),
     'exec-start': flag.text(
       'COMMAND',
-      'the command that restarts that server in the background, on the same data. The server must serve within a minute',
+      'use this command to restart a killed server in the background, on the same data. The server must serve within a minute',
     ),
-    'exec-pause': flag.text('COMMAND', 'the command that pauses a server, as SIGSTOP does'),
-    'exec-resume': flag.text('COMMAND', 'the command that resumes a paused server'),
+    'exec-pause': flag.text(
+      'COMMAND',
+      'also test pauses, using this command to freeze a server as SIGSTOP does',
+    ),
+    'exec-resume': flag.text('COMMAND', 'use this command to resume a paused server'),
     ...reportFlags,
   },
   constraints: [

@@ -29,19 +29,21 @@ export const reportFlags = {
   waive: {
     ...flag.repeated(
       'FILE',
-      'accept the failures in this file. Copy its lines from a report, after "to waive". In place of a file, apache-3.9.6 accepts the known failures of that release; repeatable',
+      'accept the failures that FILE lists. To list one, copy the line that a report prints after "to waive". Pass apache-3.9.6 in place of a file to accept the known failures of that release; repeatable',
     ),
     isInput: true as const,
   },
   baseline: flag.repeated(
     'FILE',
-    'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
+    'compare with FILE, the --json report of an earlier run, and fail only for regressions. Repeat the flag to accept the failures of several runs',
   ),
-  details: flag.toggle('show every problem in full, waived and known ones too, and what was not tested'),
+  details: flag.toggle(
+    'show every problem in full, including those that --waive or --baseline accepts, and list what was not tested',
+  ),
   json: flag.toggle('print the report as JSON'),
   junit: flag.outputFile('also write the report as JUnit XML'),
-  tap: flag.outputFile('also write it as TAP'),
-  html: flag.outputFile('also write it as an HTML page'),
+  tap: flag.outputFile('also write the report as TAP'),
+  html: flag.outputFile('also write the report as an HTML page'),
 }
 
 export type ReportFlags = Values<typeof reportFlags>

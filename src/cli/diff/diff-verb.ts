@@ -23,16 +23,18 @@ export const syntax = defineSyntax({
   usage: 'diff A B [--out DIR] [--check]',
   about: `Shows two versions of the spec side by side: machines, states, transitions, guards, actions and rules. A and B are each
   spec      the unchanged spec
-  FILE      a variant
-  DIR       another checkout, which must have been built
+  FILE      a variant, which is a file that changes the spec
+  DIR       another checkout of zoospec, which must have been built
 If a variant replaces a function, the transitions that use it are shown as changed, even if its source text is the same.
-Exit codes: 0: compared; 2: there is no such version. With --check also 1: one version has a violation; 3: nothing is proved.`,
+Exit codes: 0: compared; 2: there is no such version. With --check also 1: at least one version violates a rule; 3: the check is inconclusive.`,
   positional: { min: 2, max: 2, missing: 'zoospec diff needs two versions, such as spec and ./my-change.ts' },
   flags: {
     out: flag.outputFolder(
       'draw each machine that differs, with both versions in one diagram (SVG and Mermaid)',
     ),
-    check: flag.toggle('also check both versions at the same bounds'),
+    check: flag.toggle(
+      'also run the model checker on both versions, with the same numbers of servers, writes and faults',
+    ),
   },
 })
 

@@ -31,10 +31,13 @@ Only this machine can reach the pages. Ctrl-C stops the web server.`,
   flags: {
     model: flag.inputFile(
       'NAME',
-      'the model to open, or the file of your own recipe or procedure (default: ensemble)',
+      "step through this model, which is a part of the spec such as election or lock (default: ensemble). NAME can also be a file with your own client recipe, or a .txt file with an operator's steps for changing the members",
     ),
-    variant: flag.checkedFile('FILE', 'a protocol change, at the bounds in its file'),
-    port: flag.whole('N', 'the port on this machine (default: any free port)', { min: 0, max: 65_535 }),
+    variant: flag.checkedFile(
+      'FILE',
+      'step through the spec with the protocol change in FILE applied, using the numbers of servers, writes and faults that FILE specifies',
+    ),
+    port: flag.whole('N', 'serve the pages on this port (default: any free port)', { min: 0, max: 65_535 }),
     'no-open': flag.toggle('print the address without opening a browser'),
   },
 })

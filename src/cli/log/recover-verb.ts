@@ -19,7 +19,9 @@ A missing transaction between two others is replaced by a no-op, so that servers
 later changes that depend on it. In an ensemble, run zoospec postmortem instead: it tells whether the other servers have all writes.
 Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be read or written.`,
   positional: { min: 1, max: 1, missing: 'zoospec log recover needs a FILE' },
-  flags: { out: flag.text('NEW', 'the new file (default FILE.recovered); it must not exist') },
+  flags: {
+    out: flag.text('NEW', 'write the copy to NEW, which must not exist yet (default FILE.recovered)'),
+  },
 })
 
 /** The longest gap of zxids that is filled with no-ops. A longer gap means another log, not a damaged record. */

@@ -25,7 +25,9 @@ Exit codes: 0: every part ran and found nothing; 1: a part found a failure; 2: t
 3: nothing was found, but parts are missing or unfinished.`,
   positional: { min: 1, max: 1, missing: 'merge needs the directory with the reports' },
   flags: {
-    out: flag.outputFile('the merged report, for simulate --after (default DIR/merged.json)'),
+    out: flag.outputFile(
+      'write the merged report to FILE, from which a later run can continue with --after (default DIR/merged.json)',
+    ),
     json: flag.toggle('print the merged report as JSON'),
   },
 })

@@ -21,15 +21,15 @@ import { UsageError } from '../usage.js'
 export const syntax = defineSyntax({
   usage: 'mutate [--machine ID] [--only TEXT] [--list] [--shard I/N] [--json]',
   about: `Mutation testing of the invariants: applies small mutations to the spec's machines, one at a time, and reports which ones the
-checker detects. Mutations are negated or missing guards, missing or swapped actions, missing transitions, and late durable writes.
-Each mutant that survives needs a reason in src/check/mutate/survivors.ts.
+checker detects. Mutations are negated or missing guards, missing or swapped actions, missing transitions, and delayed disk writes.
+A mutant is killed if the checker detects it. For each one that survives, src/check/mutate/survivors.ts must explain why.
 Exit codes: 0: every mutant is killed or has a reason; 1: a survivor has no reason, or a reason is out of date; 3: stopped early.`,
   flags: {
     machine: flag.text(
       'ID',
-      'only mutants of this machine (default: the machines of election and broadcast)',
+      'mutate only this state machine, such as session (default: the machines of election and broadcast)',
     ),
-    only: flag.text('TEXT', 'only mutants whose id or rule contains TEXT'),
+    only: flag.text('TEXT', 'check only the mutants whose id or rule contains TEXT'),
     list: flag.toggle('list the mutants without checking them'),
     ...partFlags,
     json: flag.toggle('print JSON'),

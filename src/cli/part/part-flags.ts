@@ -9,7 +9,7 @@ const defaultFolder = 'zoospec-parts'
 export const partFlags = {
   shard: flag.custom(
     'I/N',
-    'run part I of N, on one of N machines; auto: read I and N from the variables of Slurm, GitLab and others',
+    'split the work into N parts, one for each machine, and run only part I. Pass auto to read I and N from the environment variables of Slurm, GitLab and others',
     shardOf,
   ),
   report: flag.outputFolder(

@@ -38,9 +38,11 @@ Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, 
     ),
     log: flag.repeated(
       '[ID=]FILE',
-      'a server’s log file or audit log, if it isn’t stored alongside its data; repeatable',
+      'also read this text log or audit log of the server ID, if it isn’t stored alongside that server’s data; repeatable',
     ),
-    recover: flag.outputFolder('write a list of the lost transactions, and a backup of the correct tree'),
+    recover: flag.outputFolder(
+      'write a list of the lost transactions, and a backup of the correct tree, to DIR',
+    ),
     all: flag.toggle('list all differences, changes and epochs, not only one screen of each'),
     reads: flag.whole('N', 'with addresses: the number of znodes to read on each server', {
       max: 10_000_000,

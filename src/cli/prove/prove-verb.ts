@@ -23,18 +23,18 @@ import { UsageError } from '../usage.js'
 
 export const syntax = defineSyntax({
   usage: 'prove [--variant FILE] [--solver NAME] [--out DIR] [--json]',
-  about: `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
+  about: `Proves that an abstract version of Zab, defined in spec/proof, loses no committed write, for any number of servers, epochs and writes.
 Without --variant, it also proves the protocol with changing members, for any number of configurations.
-To check, within bounds, that the spec's state machines follow this protocol, run zoospec check --proof.
+To check that the spec's state machines follow this protocol, for a limited number of servers and writes, run zoospec check --proof.
 Exit codes: 0: proved; 1: refuted, or true only because a step can never happen; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   flags: {
     variant: flag.checkedFile(
       'FILE',
-      'prove the abstract protocol with the changes that this variant makes to the proof',
+      'prove a changed protocol instead: FILE is a variant (a change of the spec), whose field proof changes the abstract steps or lemmas',
     ),
     solver: flag.custom(
       'NAME',
-      'z3-solver (the package), z3 or cvc5; by default the first that is installed',
+      'use this SMT solver: z3-solver (the npm package), z3 or cvc5 (default: the first of these that is installed)',
       readSolver,
     ),
     out: flag.outputFolder(

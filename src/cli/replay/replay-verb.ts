@@ -23,16 +23,16 @@ import { UsageError } from '../usage.js'
 export const syntax = defineSyntax({
   usage:
     'replay FILE [--variant FILE] [--sequence] [--json] | replay FILE --on-servers [--log] [--json] | replay FILE --as-test [OUT]',
-  about: `Replays a counterexample (.json or scenario .txt, as zoospec check --out writes them) on the spec, step by step.
+  about: `Replays a counterexample on the spec, step by step. FILE is one of the .json or .txt files that zoospec check --out writes.
 Exit codes: 0: the violation is gone; 1: it remains; 2: the file is invalid;
-3: undecided, because the recorded rule has changed or is not checked.
-With --on-servers, zoospec's servers execute the steps on a simulated network, clock and disk: messages and writes wait for
-their step. Exit codes: 0: all rules hold; 1: one is violated.`,
+3: undecided, because the rule that FILE violated has since changed, or is not checked.
+With --on-servers, zoospec's servers execute the steps on a simulated network, clock and disk. Each message and disk
+write is held back until the step that calls for it. The exit codes are then 0: all rules hold; 1: one is violated.`,
   positional: { min: 1, max: 2, missing: 'zoospec replay needs a FILE' },
   flags: {
     variant: flag.checkedFile(
       'FILE',
-      'replay on this variant; none: on the unchanged spec (default: the variant named in FILE)',
+      'replay on the spec as this file changes it, or pass none for the unchanged spec (default: the variant that the counterexample was found with)',
     ),
     'on-servers': flag.toggle(
       'make simulated servers follow the steps, then let them run freely, and check their final state',
@@ -42,7 +42,7 @@ their step. Exit codes: 0: all rules hold; 1: one is violated.`,
     sequence: flag.toggle('also draw a sequence diagram'),
     all: flag.toggle('show every step, also those before the first request or fault'),
     'as-test': flag.toggle(
-      'write an ava test that fails until the violation is fixed, to OUT (default: in the directory of FILE)',
+      'write a test for the ava test runner to OUT (default: in the directory of FILE). The test fails until the violation is fixed',
     ),
   },
   // One flag of each pair would be ignored.

@@ -28,7 +28,7 @@ const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
 export const syntax = defineSyntax({
   usage: 'serve [zoo.cfg] [--client-port N] [--data-dir D] [--trace FILE]',
   about:
-    'Runs a ZooKeeper server until you stop it with Ctrl-C or SIGTERM. By default it runs alone, and listens on 127.0.0.1:2181.\nTo change its settings, pass a zoo.cfg, whose keys zoospec configuration lists. If that file has server.N lines, the server joins that ensemble. Without a file, it reads the variables of the official container image, such as ZOO_SERVERS.\nThe server also offers a status page on 127.0.0.1:8080. The key admin.serverPort moves that page, and admin.enableServer=false turns it off.',
+    'Runs a ZooKeeper server until you stop it with Ctrl-C or SIGTERM. By default it runs alone, and listens on 127.0.0.1:2181.\nTo change its settings, pass a zoo.cfg, whose keys zoospec configuration lists. If that file has server.N lines, the server joins that ensemble. Without a file, it reads the environment variables of the official container image, such as ZOO_SERVERS.\nThe server also offers a status page on 127.0.0.1:8080. The key admin.serverPort moves that page, and admin.enableServer=false turns it off.',
   positional: { max: 1 },
   flags: {
     // These two override keys of zoo.cfg, which has their ranges and defaults.
@@ -38,7 +38,12 @@ export const syntax = defineSyntax({
       'FILE',
       'write a trace of all steps to FILE, passwords included, for zoospec trace check',
     ),
-    'log-level': flag.choice('LEVEL', 'debug, info, warn, error or silent', levels, { default: 'info' }),
+    'log-level': flag.choice(
+      'LEVEL',
+      'log messages of this level and above: debug, info, warn, error or silent',
+      levels,
+      { default: 'info' },
+    ),
   },
 })
 

@@ -14,8 +14,8 @@ import { ShellClient } from './shell-client.js'
 export const syntax = defineSyntax({
   usage: 'shell [HOST:PORT [COMMAND...]]',
   about: `Reads and writes znodes with the commands of Apache's zkCli.sh, from a terminal or a pipe. Enter help to list them.
-Without an address, it starts three servers on a simulated network, and prints the transitions that their machines take.
-With an address, such as a:2181,b:2181/chroot, it is a client for any ZooKeeper. It runs COMMAND and exits, if one is given.
+Without an address, it starts three servers on a simulated network, and prints the transitions that their state machines take.
+With an address, such as a:2181,b:2181/chroot, it is a client for any ZooKeeper. If you pass COMMAND, it runs that command and exits.
 Exit code 0: success; 1: a request was refused; 2: a command was malformed, or no server responded.`,
   positional: { max: 1 },
   flags: {

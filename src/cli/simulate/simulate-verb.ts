@@ -34,23 +34,29 @@ export const syntax = defineSyntax({
   usage:
     'simulate [--seed N] [--seeds N] [--servers N] [--observers N] [--minutes M] [--recipes NAMES] [--faults NAMES] [--schedule FILE] [--shard I/N]',
   about:
-    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes the faults that are needed to repeat it to a schedule file. With --shard or --report, it continues with the remaining seeds instead of stopping.',
+    'Runs ensembles of zoospec’s server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes the faults that are needed to repeat it to a schedule file. With --shard or --report, it continues with the remaining seeds instead of stopping.',
   flags: {
-    seed: flag.whole('N', 'the seed, or the first of them', { min: 0, max: 2 ** 31, default: 1 }),
+    seed: flag.whole(
+      'N',
+      'use this random seed for the first run. The same seed always produces the same run',
+      { min: 0, max: 2 ** 31, default: 1 },
+    ),
     seeds: flag.whole('N', 'the number of runs, each with the next seed', { max: 1_000_000, default: 1 }),
-    servers: flag.whole('N', 'voting servers, {range}', { max: 9, default: 3 }),
-    observers: flag.whole('N', 'observers, {range}', { min: 0, max: 9, default: 0 }),
-    clients: flag.whole('N', 'clients, {range}', { max: 50, default: 4 }),
+    servers: flag.whole('N', 'the number of voting servers, {range}', { max: 9, default: 3 }),
+    observers: flag.whole('N', 'the number of observers, {range}', { min: 0, max: 9, default: 0 }),
+    clients: flag.whole('N', 'the number of clients, {range}', { max: 50, default: 4 }),
     recipes: flag.adding(
       flag.custom(
         'NAMES',
-        'clients use these recipes, such as lock,membership; "all" selects every recipe',
+        'let the clients run these recipes of the client library, such as lock,membership, and check their guarantees; "all" selects every recipe',
         readRecipes,
       ),
     ),
-    'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
+    'local-sessions': flag.toggle(
+      'enable local sessions, which only one server knows until they create an ephemeral znode',
+    ),
     overload: flag.toggle(
-      'test overload, with abusive clients, slow learners and small limits; other faults occur only if --faults lists them',
+      "test overload, with abusive clients, slow learners, and the server's limits shrunk to a few kilobytes; other faults occur only if --faults lists them",
     ),
     liveness: flag.toggle(
       'after 20 s of faults (or after --minutes), heal only a quorum of the servers, and check that it makes progress',
@@ -60,14 +66,21 @@ export const syntax = defineSyntax({
       default: 2,
     }),
     faults: flag.adding(
-      flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
+      flag.custom('NAMES', 'inject only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
         readNames(text, name, [...faultTypes(), ...configTypes, ...stallingTypes]),
       ),
     ),
-    proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
-    schedule: flag.checkedFile('FILE', 'replay the schedule of an earlier run'),
+    proof: flag.toggle(
+      'also check that the servers take only steps of the protocol that zoospec prove has proved safe (slower)',
+    ),
+    schedule: flag.checkedFile(
+      'FILE',
+      'repeat an earlier run from its schedule, the file that lists its faults and their times',
+    ),
     out: flag.outputFile('write the schedule of a failing run to FILE (default simulation-SEED.json)'),
-    'no-shrink': flag.toggle('do not shrink the schedule of a failing run'),
+    'no-shrink': flag.toggle(
+      'keep all faults in the schedule of a failing run, instead of removing those that the failure does not need',
+    ),
     log: flag.toggle(
       'print the servers’ logs, the faults and the recipes’ events (with --schedule, or a single seed)',
     ),
@@ -77,7 +90,7 @@ export const syntax = defineSyntax({
     ...partFlags,
     after: flag.text(
       'FILE',
-      'continue from this merged report of earlier runs: use new seeds, and vary the schedules that reached new steps of the spec',
+      'continue earlier runs, whose reports zoospec merge has combined into FILE: use new seeds, and vary the schedules that reached steps of the spec which no run had reached before',
     ),
     json: flag.toggle('print a line of JSON for each run'),
   },

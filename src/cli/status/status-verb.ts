@@ -18,7 +18,7 @@ export const syntax = defineSyntax({
   PORT, HOST:PORT          its port for clients, with or without TLS
   zoo.cfg                  the file that it was started with
   http://127.0.0.1:8080    its admin server
-Without SERVER it queries the local server of zoospec serve: the port from the container's variables, or else 2181.
+Without SERVER it queries the local server of zoospec serve, on the port that a container image's environment variables set, or else on 2181.
 If the server's current voters differ from those in its zoo.cfg, as they do after a reconfig, both lists are printed to standard error.
 Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not respond, or the arguments are wrong.`,
   positional: { max: 1 },

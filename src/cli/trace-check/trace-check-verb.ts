@@ -11,7 +11,7 @@ import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 
 export const syntax = defineSyntax({
   usage: 'trace check FILE [--json]',
-  about: `Replays a trace of zoospec serve --trace FILE or zoospec proxy --trace FILE on the specification. "-" reads the standard input.
+  about: `Checks the events that zoospec serve --trace FILE or zoospec proxy --trace FILE has recorded against the spec. Pass "-" as FILE to read standard input.
 Exit code 0: the rules allow every event; 1: an event is rejected, with an explanation; 2: the file can't be read.`,
   positional: { min: 1, max: 1, missing: 'zoospec trace check needs a FILE' },
   flags: { json: flag.toggle('print the result as JSON') },

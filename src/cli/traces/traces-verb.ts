@@ -30,19 +30,31 @@ The first walks cover every kind of step that a search from the initial state fi
   moreHelp: (args) => formatModelHelp(args, systems),
   flags: {
     ...boundFlags(systems),
-    model: flag.required(flag.inputFile('NAME', 'the model to walk'), '--model NAME is missing'),
-    variant: flag.checkedFile('FILE', 'walk this variant of the protocol'),
-    count: flag.whole('N', 'number of walks', { default: 100 }),
-    steps: flag.whole('N', 'maximum steps of a walk', { default: 30 }),
+    model: flag.required(
+      flag.inputFile(
+        'NAME',
+        'generate the tests from this model, which is one of the parts of the spec listed below',
+      ),
+      '--model NAME is missing',
+    ),
+    variant: flag.checkedFile(
+      'FILE',
+      'generate the tests from the spec with the protocol change in FILE applied',
+    ),
+    count: flag.whole('N', 'write N walks', { default: 100 }),
+    steps: flag.whole('N', 'end each walk after at most N steps', { default: 30 }),
     seed: flag.whole('N', 'seed of the random steps', { min: 0, default: 1 }),
     states: flag.whole('N', 'explore N states to find every kind of step', { default: 50_000 }),
     format: flag.choice(
       'NAME',
-      'ndjson: a line for each step; itf: a file for each walk',
+      'write ndjson, with a line of JSON for each step, or itf (the trace format of Quint and Apalache), with a file for each walk',
       ['itf', 'ndjson'],
       { default: 'ndjson' },
     ),
-    out: flag.text('PATH', 'a file for ndjson (default: print it), a directory for itf'),
+    out: flag.text(
+      'PATH',
+      'write to PATH, which is a file for ndjson (default: standard output), and a directory for itf',
+    ),
   },
 })
 

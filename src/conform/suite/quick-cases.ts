@@ -1,7 +1,7 @@
 /** Selects the cases of `conform --quick`: the written ones that put little load on a server. */
 import { type Case, hasCommand } from './case.js'
 
-/** For the help and the report. */
+/** For the report. */
 export const leftOutByQuick =
   'sizes, generated programs, combinations, and the cases under load: races, crashes during writes, replication and files'
 
