@@ -4,7 +4,7 @@ import { isEqual } from '../notation/is-equal.js'
 import type { AclContext, AclEvent } from './acl-machine.js'
 import { digestOf, userSchemesOf } from './identities.js'
 
-/** `decision` is the machine's final state. */
+/** In each invariant, `decision` is the final state that `aclMachine` reaches for the event, such as `permitted`. */
 export const aclInvariants: readonly Invariant<[client: AclContext, event: AclEvent, decision: string]>[] = [
   statement(
     'ACL-20',

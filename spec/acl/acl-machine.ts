@@ -22,7 +22,7 @@ import {
 
 /** A client's identities, and the server's settings. */
 export interface Client {
-  /** The model checker sets `decide` to run a user's changed machine instead of the lists below. */
+  /** The model checker sets `decide` to run a user's changed machine instead of the transitions in `decisions`. */
   readonly settings: Partial<AclSettings> & { readonly decide?: Decide }
   readonly identities: readonly Id[]
 }
@@ -53,7 +53,7 @@ const provesDigest = when<'PROVE'>(
     scheme === 'digest' && auth !== null && userSchemesOf(settings).includes(scheme),
 )
 
-/** The machine's guards, by name. */
+/** The guards of `aclMachine`, by name. */
 export const guards = {
   aclIsSkipped: when<'JUDGE'>(({ settings }) => settings.skipAcl === true),
   listIsEmpty: when<'JUDGE'>((_, { acl }) => acl.length === 0),
@@ -89,7 +89,7 @@ export const guards = {
   ),
 }
 
-/** For each event, the first transition whose guard holds decides. */
+/** The transitions of `aclMachine` for each event. The first one whose guard holds is taken, and its target is the decision. */
 const decisions = {
   JUDGE: [
     {
@@ -208,7 +208,7 @@ type Branch = (typeof decisions)[AclEvent['type']][number]
 
 export type Decide = (client: Client, event: AclEvent) => string
 
-/** The final state that the machine reaches on an event, computed without xstate. */
+/** Returns the final state that `aclMachine` reaches on an event, without running xstate. */
 export function decide(client: Client, event: AclEvent): Branch['target'] {
   if (client.settings.decide !== undefined) return client.settings.decide(client, event) as Branch['target']
   const branches: readonly Branch[] = decisions[event.type]

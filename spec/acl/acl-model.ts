@@ -31,7 +31,7 @@ export function fixup(
   const isInvalid = (acl: typeof asked) => decide(client, { type: 'GIVE', acl }) === 'invalid'
   if (isInvalid(asked)) {
     const first = asked?.find((entry) => isInvalid([entry]))?.id
-    // As in Apache, a null id of a known scheme is a MarshallingError. Every other mistake is InvalidACL.
+    // As in Apache, a null id of a known scheme is a MarshallingError. Every other invalid entry is InvalidACL.
     const hasNoId = first?.id === null && ['world', 'ip', ...userSchemesOf(settings)].includes(first.scheme)
     return { err: hasNoId ? ErrorCode.MarshallingError : ErrorCode.InvalidACL } // ACL-45
   }
@@ -74,7 +74,7 @@ export function masked(acl: readonly Acl[]): readonly Acl[] {
 const isSame = (a: AskedAcl, b: AskedAcl): boolean =>
   a.perms === b.perms && a.id.scheme === b.id.scheme && a.id.id === b.id.id
 
-/** The identities with one more, unless they have it already. */
+/** Returns the identities in `known` with `identity` appended, unless it is already among them. */
 export function adding(known: readonly Id[], identity: Id): readonly Id[] {
   return known.some(({ scheme, id }) => scheme === identity.scheme && id === identity.id)
     ? known

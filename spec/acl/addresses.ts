@@ -32,7 +32,10 @@ function parseAddress(text: string): string | undefined {
   return isAddress ? parts.map((part) => binary(Number(part), 8)).join('') : undefined
 }
 
-/** Eight 16-bit numbers in hexadecimal; `::` replaces one or more zeros. */
+/**
+ * Parses an IPv6 address, which consists of eight 16-bit numbers in hexadecimal. `::` stands for one or more numbers that
+ * are zero.
+ */
 function parseIpv6(text: string): string | undefined {
   const halves = text.split('::').map((half) => (half === '' ? [] : half.split(':')))
   const given = halves.flat()
@@ -44,7 +47,7 @@ function parseIpv6(text: string): string | undefined {
   return parts.map((part) => binary(Number.parseInt(part, 16), 16)).join('')
 }
 
-/** Leading zeros and a sign change nothing (ACL-43). */
+/** Whether the text is a decimal number from 0 to `max`. Leading zeros and a sign are allowed (ACL-43). */
 const isNumber = (text: string, max: number): boolean =>
   /^[+-]?\d+$/.test(text) && Number(text) >= 0 && Number(text) <= max
 

@@ -1,7 +1,7 @@
 /** Deprecated names of the permission machine's states, for programs and variants that still use them. */
 import type { AnyStateMachine } from 'xstate'
 
-/** By today's name. */
+/** Maps the current name of each renamed state to its deprecated name. */
 export const earlierPermissionStates = {
   checkingEnforcement: 'firstCheck',
   checkingSuperUser: 'secondCheck',

@@ -12,22 +12,22 @@ export interface AclSettings {
   readonly skipAcl: boolean
   /** `user:base64(sha1(user:password))` of the super user, if there is one. */
   readonly superDigest: string | null
-  /** From Apache's 3.9.4 on: an `ip` id can be an IPv6 address too (ACL-43). */
+  /** Whether an `ip` id can also be an IPv6 address, as in Apache 3.9.4 and later (ACL-43). */
   readonly takesIpv6?: boolean
-  /** From Apache's 3.8.4 and 3.9.2 on: `exists` needs READ (TREE-72). */
+  /** Whether `exists` needs the permission READ, as it does since Apache 3.8.4 and 3.9.2 (TREE-72). */
   readonly existsNeedsRead?: boolean
   /**
    * The schemes that this server offers for authenticating users. They are `digest` unless it is disabled, `sasl` if it is
    * configured, and `x509` if clients can connect over TLS.
    */
   readonly userSchemes?: readonly string[]
-  /** `letAnySaslUserDoX`: an entry with this id is for every `sasl` identity (ACL-24). */
+  /** The setting `letAnySaslUserDoX`. An ACL entry with this id matches every `sasl` identity (ACL-24). */
   readonly anySaslUser?: string
   /** The names in `ensembleAuthName`, if the server offers the scheme `ensemble`. An empty list accepts any name (ACL-34). */
   readonly ensembleNames?: readonly string[]
 }
 
-/** The schemes whose ids are users. */
+/** Returns the schemes with which this server authenticates users. By default that is only `digest`. */
 export const userSchemesOf = ({ userSchemes }: Pick<AclSettings, 'userSchemes'>): readonly string[] =>
   userSchemes ?? ['digest']
 
@@ -63,7 +63,10 @@ export function isValidId(
   return scheme === 'digest' && /^[^:]*:[^:]+:*$/.test(id)
 }
 
-/** The id that `user:password` proves (ACL-30). */
+/**
+ * Returns the `digest` id, `user:base64(sha1(user:password))`, that a client gets by authenticating with `user:password`
+ * (ACL-30).
+ */
 export function digestOf(auth: Bytes): string {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(auth)
   return `${text.split(':')[0]!}:${base64(sha1(new TextEncoder().encode(text)))}`
@@ -75,7 +78,10 @@ type EnsembleNames = Pick<AclSettings, 'ensembleNames'>
 export const namesEnsemble = (scheme: string, { ensembleNames }: EnsembleNames): boolean =>
   scheme === 'ensemble' && ensembleNames !== undefined
 
-/** Whether the server accepts the name of an ensemble (ACL-34). */
+/**
+ * Whether the ensemble name in an `auth` request is one of this server's. An empty name is always accepted, and so is any
+ * name if the server lists none (ACL-34).
+ */
 export function isOwnEnsemble(auth: Bytes | null, { ensembleNames = [] }: EnsembleNames): boolean {
   if (auth === null || auth.length === 0 || ensembleNames.length === 0) return true
   return ensembleNames.includes(new TextDecoder('utf-8', { ignoreBOM: true }).decode(auth))

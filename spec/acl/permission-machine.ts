@@ -46,7 +46,7 @@ export type DecidedOperation = Exclude<
   'multi' | 'multiRead' | 'deleteContainer'
 >
 
-/** The operations of a group need the same permission. */
+/** The operations, grouped by the permission that they need. */
 const requests = {
   create: ['create', 'create2', 'createContainer', 'createTTL'],
   delete: ['delete'],

@@ -1,7 +1,7 @@
 /**
- * This file defines the deadlines of leaders and learners. The machines allow a timeout at any moment, and these functions
- * say when a timeout is due. Time is counted in half ticks, because a leader sends a PING every half tick. Time doesn't
- * advance for a process while it is paused.
+ * This file defines the deadlines of leaders and learners. Their state machines allow a timeout at any moment, and these
+ * functions say when a timeout is due. Time is counted in half ticks, because a leader sends a PING every half tick. Time
+ * doesn't advance for a process while it is paused.
  */
 import { isQuorum } from './ensemble-quorums.js'
 import { isForwarded, type LeaderContext, learnerOf } from './leader-context.js'
@@ -9,13 +9,13 @@ import type { Stage } from './learner-handler-machine.js'
 import { areEnoughFor } from './members.js'
 import type { Sid, Zxid } from './zxid.js'
 
-/** A member's limits, in ticks. */
+/** A server's timeout settings, in ticks. */
 export interface TickLimits {
   readonly initLimit: number
   readonly syncLimit: number
 }
 
-/** A leader's machine at one moment. */
+/** The state of a leader's state machine (`value`), together with its variables (`context`). */
 export interface LeaderState {
   readonly value: string
   readonly context: LeaderContext
@@ -23,13 +23,16 @@ export interface LeaderState {
 
 export interface LeaderTimers {
   readonly now: number
-  /** When discovery, synchronization or broadcast began. */
+  /** When the leader's current phase (discovery, synchronization or broadcast) began, in half ticks. */
   readonly phaseBegan: number
-  /** The time of each connection's last packet or change of stage. */
+  /** For each learner, when it last sent a packet or entered a new stage, in half ticks. */
   readonly heardAt: ReadonlyMap<Sid, number>
 }
 
-/** BROADCAST-60, BROADCAST-62: the limit of a wait depends on whether the learner serves. */
+/**
+ * BROADCAST-60, BROADCAST-62: selects the setting that limits how long a leader and a learner wait for each other. It
+ * depends on whether the learner already serves clients.
+ */
 export const limitOf = (isServing: boolean): keyof TickLimits => (isServing ? 'syncLimit' : 'initLimit')
 
 const exceeds = (halfTicks: number, ticks: number): boolean => halfTicks > 2 * ticks
@@ -43,7 +46,10 @@ const exceeds = (halfTicks: number, ticks: number): boolean => halfTicks > 2 * t
 export const countSilence = (silence: number, waitsForDisk: boolean): number =>
   waitsForDisk ? 0 : silence + 1
 
-/** BROADCAST-60. @param value the learner's state */
+/**
+ * BROADCAST-60: whether a learner must leave its leader, which has been silent for `silence` half ticks.
+ * @param value the learner's state
+ */
 export const mustLeaveLeader = (value: string, silence: number, limits: TickLimits): boolean =>
   exceeds(silence, limits[limitOf(value === 'broadcast')])
 
@@ -53,13 +59,13 @@ export const firstLeaderTimers: LeaderTimers = { now: 0, phaseBegan: 0, heardAt:
 
 export const passHalfTick = (timers: LeaderTimers): LeaderTimers => ({ ...timers, now: timers.now + 1 })
 
-/** BROADCAST-62a: a learner has connected, sent a packet, or read a part of its snapshot. */
+/** BROADCAST-62a: restarts a learner's timeout, because it has connected, sent a packet, or read a part of its snapshot. */
 export function hearLearner(timers: LeaderTimers, sid: Sid): LeaderTimers {
   const { now, heardAt } = timers
   return heardAt.get(sid) === now ? timers : { ...timers, heardAt: new Map(heardAt).set(sid, now) }
 }
 
-/** BROADCAST-61 */
+/** BROADCAST-61: removes the timer of a learner whose connection has ended. */
 export function forgetLearner(timers: LeaderTimers, sid: Sid): LeaderTimers {
   return { ...timers, heardAt: new Map([...timers.heardAt].filter(([other]) => other !== sid)) }
 }
@@ -76,7 +82,7 @@ export function restartTimers(timers: LeaderTimers, before: LeaderState, after: 
 export const learnersToPing = ({ learners }: LeaderContext): readonly Sid[] =>
   learners.filter(({ stage }) => stage === 'uptodate').map(({ sid }) => sid)
 
-/** BROADCAST-62a: the learners that owe an answer, and have been silent for too long. */
+/** BROADCAST-62a: returns the learners from which the leader expects a packet, and which have been silent for too long. */
 export function learnersToDrop(
   timers: LeaderTimers,
   context: LeaderContext,
@@ -126,7 +132,10 @@ const waitsForLeader = (stage: Stage | undefined): boolean =>
 const isSilentFor = (ticks: number, { now, heardAt }: LeaderTimers, sid: Sid): boolean =>
   exceeds(now - heardAt.get(sid)!, ticks)
 
-/** A follower that waits for UPTODATE acknowledges nothing. */
+/**
+ * Returns the leader and the followers from which it can expect ACKs. A follower that is waiting for UPTODATE sends none, so
+ * it is left out.
+ */
 function ableToAcknowledge({ sid, learners }: LeaderContext): readonly Sid[] {
   const followers = learners.filter((each) => isForwarded(each) && !each.observes && each.stage !== 'acked')
   return [sid, ...followers.map((each) => each.sid)]

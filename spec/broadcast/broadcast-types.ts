@@ -19,7 +19,10 @@ export interface Txn {
 /** The voting servers, and their weights. */
 export interface Voters {
   readonly participants: readonly Sid[]
-  /** The weights of participants (QUORUM-21); without them a majority decides. */
+  /**
+   * The groups of a hierarchical quorum, with each participant's weight (QUORUM-21). If this is missing, any majority is a
+   * quorum.
+   */
   readonly groups?: readonly (readonly Member[])[]
 }
 
@@ -33,7 +36,7 @@ export interface Configuration extends Members {
   readonly version: Zxid
 }
 
-/** A snapshot: the state after the transactions up to `zxid`, and perhaps after some later ones (BROADCAST-37). */
+/** A snapshot contains all transactions up to `zxid`. It is fuzzy, so it may also contain some later ones (BROADCAST-37). */
 export interface Snapshot {
   readonly zxid: Zxid
   readonly txns: readonly Txn[]
@@ -44,13 +47,13 @@ export interface Disk {
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   readonly snapshot: Snapshot
-  /** Records after the snapshot, in the order of writing. */
+  /** The logged transactions that follow the snapshot, in the order in which they were written. */
   readonly log: readonly Txn[]
 }
 
 /** The database in memory, which a crash loses. */
 export interface Database {
-  /** Applied transactions, by zxid. */
+  /** The applied transactions, sorted by zxid. */
   readonly txns: readonly Txn[]
   readonly lastProcessed: Zxid
   /** The newest applied transactions, kept for learners that lack them. */
@@ -67,7 +70,7 @@ export interface Ensemble extends Members {
   readonly reconfigEnabled?: boolean
   /** RECONFIGURATION-52: the reconfigs up to this zxid are ignored, because a server list in `zoo.cfg` has replaced them. */
   readonly overridden?: Zxid
-  /** Other quorums than majorities, if a variant (a user's change of the protocol) defines them. */
+  /** The quorums that replace majorities, if a variant (a user's change of the protocol) defines its own. */
   readonly quorums?: Readonly<Record<Decision, QuorumSystem>>
   /** Sends every learner a snapshot (`forceSnapSync`). Without this option, a small model would hardly ever send one. */
   readonly forceSnapSync: boolean
@@ -80,15 +83,18 @@ export interface Ensemble extends Members {
   readonly counterLimit: number
 }
 
-/** A server's data, in any role. */
+/** The data that a server has whether it leads, follows or observes. */
 export interface Store {
   readonly sid: Sid
   readonly ensemble: Ensemble
   readonly disk: Disk
   readonly database: Database
-  /** Transactions that wait for the log, oldest first. */
+  /** The transactions that are waiting to be written to the log, oldest first. */
   readonly toLog: readonly Txn[]
-  /** A TRUNC would have had to cut this learner's snapshot, so it reconnects as an empty server (BROADCAST-41). */
+  /**
+   * Whether this learner reconnects as an empty server. It does so after a TRUNC that it couldn't execute, because its
+   * snapshot contains transactions that the TRUNC removes (BROADCAST-41).
+   */
   readonly startsOver: boolean
 }
 
@@ -105,7 +111,7 @@ export interface Send {
  * it.
  */
 export type Note =
-  /** A leader is established: its history is now the service's. */
+  /** A leader is established, so its `history` is now the committed history of the entire ensemble. */
   | {
       readonly type: 'established'
       readonly epoch: number
@@ -128,14 +134,14 @@ export type Note =
 /** The effects that handling one event has on other servers. The lists are emptied before each event. */
 export interface Effects {
   readonly sends: readonly Send[]
-  /** Closed connections. */
+  /** The servers whose connections this server has closed. */
   readonly closes: readonly Sid[]
   readonly notes: readonly Note[]
 }
 
-/** Packets from a learner to its leader, with the names of the wire. */
+/** The packets that a learner sends to its leader. Their types are named as in ZooKeeper's wire protocol. */
 export type LearnerPacket =
-  /** `configVersion` is that of the learner's active configuration; absent if reconfiguration is disabled. */
+  /** `configVersion` is the version of the learner's active configuration. It is absent if reconfiguration is disabled. */
   | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
   | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
   /** `currentEpoch` is -1 if the learner had already accepted the epoch (BROADCAST-25). */
@@ -158,7 +164,7 @@ export type LeaderPacket =
   | { readonly type: 'PROPOSAL'; readonly txn: Txn }
   | { readonly type: 'COMMIT'; readonly zxid: Zxid }
   | { readonly type: 'INFORM'; readonly txn: Txn }
-  /** COMMIT and INFORM for a reconfig. `leads` is false if the leader hands over to a successor. */
+  /** These two packets replace COMMIT and INFORM for a reconfig. `leads` is false if the leader hands over to a successor. */
   | { readonly type: 'COMMITANDACTIVATE'; readonly zxid: Zxid; readonly leads: boolean }
   | { readonly type: 'INFORMANDACTIVATE'; readonly txn: Txn; readonly leads: boolean }
   | { readonly type: 'SYNC' }
@@ -167,7 +173,7 @@ export type LeaderPacket =
 
 export type Packet = LearnerPacket | LeaderPacket
 
-/** The arrival of a packet, as a machine's event. */
+/** The event that a state machine receives when a packet arrives. It consists of the packet and its sender's sid. */
 export type Arrival<P extends { readonly type: string }> = P extends unknown
   ? P & { readonly from: Sid }
   : never

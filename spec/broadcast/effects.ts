@@ -7,7 +7,7 @@ import type { Sid } from './zxid.js'
 
 export const noEffects: Effects = { sends: [], closes: [], notes: [] }
 
-/** The context with one more packet. */
+/** Records that a packet is sent, by returning a copy of the context with the packet appended to `sends`. */
 export function send<C extends Effects>(context: C, to: Sid, packet: Packet): C {
   return { ...context, sends: [...context.sends, { to, packet }] }
 }
@@ -20,7 +20,7 @@ export function close<C extends Effects>(context: C, peer: Sid): C {
   return { ...context, sends: markLast(context.sends, [peer]), closes: [...context.closes, peer] }
 }
 
-/** The effects of two steps that happen as one. */
+/** Combines the effects of two consecutive steps, so that they can be treated as a single step. */
 export const followedBy = (first: Effects, next: Effects): Effects => ({
   sends: [...markLast(first.sends, next.closes), ...next.sends],
   closes: [...first.closes, ...next.closes],
@@ -33,7 +33,7 @@ function markLast(sends: readonly Send[], closed: readonly Sid[]): readonly Send
   return sends.map((sent) => (closed.includes(sent.to) ? { ...sent, isLast: true } : sent))
 }
 
-/** The context with one more note for the invariants. */
+/** Records a fact for the invariants to check, by returning a copy of the context with that fact appended to `notes`. */
 export function note<C extends Effects>(context: C, said: Note): C {
   return { ...context, notes: [...context.notes, said] }
 }

@@ -30,7 +30,10 @@ export function isQuorum(ensemble: Ensemble, sids: readonly Sid[], decision: Dec
   )
 }
 
-/** ELECTION-14, QUORUM-24, QUORUM-36: whether a server can be elected, by the active configuration or a pending one. */
+/**
+ * ELECTION-14, QUORUM-24, QUORUM-36: whether a server can be elected, which requires a weight above 0 in the active or the
+ * pending configuration.
+ */
 export const mayLead = (ensemble: Ensemble, sid: Sid): boolean =>
   [ensemble, ensemble.pending ?? ensemble].some((members) => weightOf(quorumsOf(members, 'epoch'), sid) > 0)
 

@@ -28,19 +28,19 @@ import { counterOf, epochOf, follows, makeZxid, type Sid, type Zxid } from './zx
 /** How the leader synchronizes a learner. */
 export type SyncMode = 'DIFF' | 'TRUNC' | 'SNAP'
 
-/** A learner: a follower, or an observer. */
+/** The variables of a learner, which is a follower or an observer. */
 export interface FollowerContext extends Store, Effects {
   readonly leader: Sid
   /** The leader's epoch, or 0 until LEADERINFO has arrived. */
   readonly epoch: number
   readonly syncMode: SyncMode | null
-  /** The zxid of TRUNC, after which the log is cut. */
+  /** The zxid that the leader sent with TRUNC. The learner removes all later transactions from its log. */
   readonly truncateTo: Zxid
   /** The proposals that were received during synchronization and are neither logged nor applied yet, oldest first. */
   readonly notLogged: readonly Txn[]
   /** How many of the first proposals in `notLogged` are committed. */
   readonly committed: number
-  /** After UPTODATE: proposals that wait for their COMMIT, oldest first. */
+  /** The proposals that are waiting for their COMMIT, oldest first. This list is only used after UPTODATE. */
   readonly pending: readonly Txn[]
   /**
    * The configuration that arrived with NEWLEADER, and that UPTODATE will activate. Both null and a missing field mean that
@@ -56,7 +56,7 @@ export type FollowerEvent =
   | { readonly type: 'FOLLOW' }
   /** The disk write that the current state waits for is complete. */
   | { readonly type: 'WRITE' }
-  /** The log has written the oldest waiting transaction. */
+  /** The oldest transaction in `toLog` has been written to the log on disk. */
   | { readonly type: 'LOG' }
   | { readonly type: 'SNAPSHOT' }
   | { readonly type: 'DISK_ERROR' }
@@ -70,7 +70,7 @@ export type FollowerEvent =
 
 export type On<Type extends FollowerEvent['type']> = Extract<FollowerEvent, { readonly type: Type }>
 
-/** A server that begins to follow. */
+/** Returns the initial variables of a server that begins to follow or observe `leader`. */
 export function followerOf(store: Store, leader: Sid): FollowerContext {
   const { sid, ensemble, disk, database, toLog, startsOver } = store
   return {
@@ -132,11 +132,11 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
  * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own, because that learner may
  * have a committed write that the leader lacks (BROADCAST-27).
  *
- * A learner that starts over reports the zxid 0, which would defeat that check (BROADCAST-41). Suppose that both servers have
- * the currentEpoch 3, the learner's last write is (3, 7), and the leader's is (3, 5). The learner would seem to be behind,
- * count toward the leader's quorum, and lose the write. To prevent this, a learner whose zxid 0 hides writes of epoch 3 or
- * later reports the currentEpoch 4. Then only a leader whose currentEpoch is at least 4 counts the learner, and such a leader
- * has all committed writes of epoch 3.
+ * A learner that reconnects as an empty server (`startsOver`) reports the zxid 0, which would defeat that check
+ * (BROADCAST-41). Suppose that both servers have the currentEpoch 3, the learner's last write is (3, 7), and the leader's is
+ * (3, 5). The learner would seem to be behind, count toward the leader's quorum, and lose the write. To prevent this, such a
+ * learner reports its currentEpoch plus one if it has writes of that epoch or a later one. In the example it reports 4. Then
+ * only a leader whose currentEpoch is at least 4 counts the learner, and such a leader has all committed writes of epoch 3.
  */
 export function ackEpoch(follower: FollowerContext): FollowerContext {
   const { currentEpoch } = follower.disk
@@ -166,7 +166,7 @@ export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
   database: { txns: [], lastProcessed: 0, committedLog: [] },
 })
 
-/** Whether TRUNC would have to cut the snapshot. */
+/** Whether the learner's snapshot contains transactions after the zxid of TRUNC. If so, the learner can't execute that TRUNC. */
 export const isWithinSnapshot = ({ disk }: FollowerContext, { zxid }: On<'TRUNC'>): boolean =>
   zxid >= 0 && zxid < disk.snapshot.zxid
 
@@ -193,8 +193,8 @@ export const takeSnapshotOver = (follower: FollowerContext, { zxid, txns }: On<'
 
 /**
  * Whether a packet that follows SNAP repeats a transaction that the snapshot already contains. The leader sends such repeats
- * before any newer transaction. So a packet counts as a repeat only while the committed log is still as empty as SNAP left
- * it.
+ * before any newer transaction. SNAP empties the learner's `committedLog`, so a packet counts as a repeat only while that
+ * log is still empty.
  */
 export const isInSnapshot = (
   { syncMode, database }: FollowerContext,
@@ -213,8 +213,8 @@ export const hasPossibleZxid = (_: FollowerContext, { zxid }: On<'TRUNC' | 'SNAP
 
 /**
  * Returns false for a packet that a learner should refuse with `GIVE_UP` (BROADCAST-67c). The rule only recommends this, so
- * the machine may also accept such a packet if its zxid is a possible one. A variant may rely on that, for example if its
- * leader continues into the next epoch.
+ * `follower-machine.ts` may also accept such a packet, except for a TRUNC or SNAP with a negative zxid. A variant may rely
+ * on that, for example if its leader continues into the next epoch.
  */
 export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean {
   const { epoch, pending, toLog, disk } = follower
@@ -238,7 +238,8 @@ export function isSafe(follower: FollowerContext, event: FollowerEvent): boolean
 
 /**
  * Whether a transaction arrives in a packet that doesn't suit this learner, such as an INFORM sent to a follower, or to an
- * observer that still has uncommitted proposals. The machine accepts it, but a learner may also refuse it (BROADCAST-67d).
+ * observer that still has uncommitted proposals. `follower-machine.ts` accepts such a packet, but a learner may also refuse
+ * it (BROADCAST-67d).
  */
 export function isForOtherRole(follower: FollowerContext, event: FollowerEvent, isServing: boolean): boolean {
   if (!('txn' in event) || !isNextProposal(follower, event)) return false
@@ -488,7 +489,10 @@ export const ackLogged = (follower: FollowerContext): FollowerContext => {
     : send(follower, follower.leader, { type: 'ACK', zxid })
 }
 
-/** Handles a failure to write the oldest queued record. The later records are dropped too, or the log would have a gap. */
+/**
+ * Handles a failure to write the oldest queued transaction to the log. The later transactions are dropped too, or the log
+ * would have a gap.
+ */
 export const loseOldest = (follower: FollowerContext): FollowerContext => ({ ...follower, toLog: [] })
 
 export const forwardRequest = (follower: FollowerContext, { request }: On<'CLIENT'>): FollowerContext =>
@@ -504,7 +508,8 @@ export const closeConnection = (follower: FollowerContext): FollowerContext =>
 
 /**
  * Reloads the database from disk after an interrupted synchronization. Otherwise the server's next vote would claim
- * transactions that it has only in memory. The server also stops reporting itself as empty (BROADCAST-41).
+ * transactions that it has only in memory. It also clears `startsOver`, so that the server reports its real last zxid again
+ * instead of 0 (BROADCAST-41).
  */
 export const forgetSynchronization = (follower: FollowerContext): FollowerContext => ({
   ...reload(follower),

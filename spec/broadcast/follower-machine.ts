@@ -112,7 +112,8 @@ export const followerMachine = setup({
           description: 'it connects to the elected leader',
           meta: { rule: 'BROADCAST-20', clause: 'a', way: 'normal' },
         },
-        // An observer without a log first saves a snapshot (BROADCAST-56c), which can fail.
+        // An observer that runs without a transaction log must save a snapshot before it synchronizes (BROADCAST-56c). That
+        // write can fail.
         DISK_ERROR: { ...failedLog, actions: 'closeConnection' },
       },
     },

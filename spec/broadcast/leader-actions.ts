@@ -46,7 +46,7 @@ import { counterOf, makeZxid, type Sid, type Zxid } from './zxid.js'
 
 type Info = On<'FOLLOWERINFO' | 'OBSERVERINFO'>
 
-/** The proposed epoch is later than any that the leader or a learner has accepted. */
+/** Returns the epoch that the leader proposes, raised if necessary so that it exceeds one more server's accepted epoch. */
 const laterThan = (leader: LeaderContext, acceptedEpoch: number): number =>
   Math.max(leader.epoch, acceptedEpoch + 1)
 
@@ -143,7 +143,7 @@ export const makesQuorumAccepted = (leader: LeaderContext, event: On<'ACKEPOCH'>
 /** Chooses between DIFF, TRUNC and SNAP for a learner. A variant replaces the choice with `chooseSync`. */
 export type SyncChooser = (leader: LeaderContext, learner: Pick<Learner, 'sid' | 'lastZxid'>) => Choice
 
-/** The spec's choice (BROADCAST-31 to 35). */
+/** Chooses between DIFF, TRUNC and SNAP as the spec prescribes (BROADCAST-31 to 35). */
 export const usualSync: SyncChooser = ({ database, ensemble }, { lastZxid }) =>
   choose(database, lastZxid, ensemble)
 
@@ -152,7 +152,7 @@ export const synchronizeWaiting = (leader: LeaderContext): LeaderContext => sync
 export const synchronizeLate = (leader: LeaderContext, { from, lastZxid }: On<'ACKEPOCH'>): LeaderContext =>
   synchronize(leader, from, lastZxid, usualSync)
 
-/** Synchronizes the learners that have waited for the epoch's quorum. */
+/** Synchronizes the learners that have been waiting for a quorum to accept the new epoch. */
 export const synchronizeAll = (leader: LeaderContext, chooser: SyncChooser): LeaderContext =>
   leader.learners
     .filter(({ stage }) => stage === 'waiting')
@@ -177,7 +177,7 @@ export function synchronize(
     .map(({ txn }): LeaderPacket => ({ type: 'PROPOSAL', txn }))
   const { lastProcessed, txns } = leader.database
   return advance(leader, sid, 'SYNCHRONIZE', {
-    // Only the choice above needed the learner's zxid.
+    // The learner's last zxid is cleared, because it was only needed to choose between DIFF, TRUNC and SNAP.
     lastZxid: 0,
     snapshot: packets === null ? { zxid: lastProcessed, txns } : null,
     queue: [...(packets ?? []), ...proposals],
@@ -186,7 +186,7 @@ export function synchronize(
 
 /**
  * Whether a learner is waiting for its synchronization packets and NEWLEADER, and is allowed to receive them. It isn't
- * allowed to if it would skip a configuration (RECONFIGURATION-46).
+ * allowed to if it has missed a reconfig that NEWLEADER can't tell it about (RECONFIGURATION-46).
  */
 export const isSynchronizing = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): boolean =>
   learnerOf(leader, event.to)?.stage === 'synchronizing' && !wouldSkipMembers(leader, event)
@@ -277,7 +277,8 @@ export const sendUptodate = (leader: LeaderContext): LeaderContext =>
   leader.learners
     .filter((learner) => learner.stage === 'acked' && hasActiveMembers(leader, learner))
     .reduce((sending, { sid }) => {
-      // Storing the learner without `isHeld` ends the holding back that `sendSynchronization` began.
+      // If `sendSynchronization` set `isHeld`, the learner's packets have been queued. Removing that flag lets later ones be
+      // sent at once.
       const { isHeld, queue, ...learner } = learnerOf(sending, sid)!
       const released = isHeld === true ? put(sending, { ...learner, queue: [] }) : sending
       const packets: readonly LeaderPacket[] = [{ type: 'UPTODATE' }, ...queue]
@@ -390,7 +391,10 @@ export const writeSnapshot = (leader: LeaderContext): LeaderContext => saveSnaps
 
 // Leaving
 
-/** Handles a failure to write the oldest queued record. The later records are dropped too, or the log would have a gap. */
+/**
+ * Handles a failure to write the oldest queued transaction to the log. The later transactions are dropped too, or the log
+ * would have a gap.
+ */
 export const loseOldest = (leader: LeaderContext): LeaderContext => ({ ...leader, toLog: [] })
 
 /**

@@ -22,7 +22,7 @@ import { firstStage, type LearnerHandlerEvent, type Stage, stageAfter } from './
 import { gainsVote, willVote } from './members.js'
 import type { Sid, Zxid } from './zxid.js'
 
-/** A learner in its leader's context. */
+/** What a leader knows about one connected learner. */
 export interface Learner {
   readonly sid: Sid
   readonly stage: Stage
@@ -33,9 +33,15 @@ export interface Learner {
    * learner.
    */
   readonly lastZxid: Zxid
-  /** During synchronization by a snapshot: the database at its start. */
+  /**
+   * The leader's database as it was when this learner's synchronization began. It is null unless the learner is waiting for
+   * SNAP.
+   */
   readonly snapshot: Snapshot | null
-  /** During synchronization: the packets to send. Later proposals and commits are appended. */
+  /**
+   * The packets that are waiting to be sent to this learner during its synchronization. New proposals and commits are
+   * appended.
+   */
   readonly queue: readonly LeaderPacket[]
   /**
    * The version of the learner's active configuration when it connected. It is reset to 0 once NEWLEADER is sent, because it
@@ -44,7 +50,10 @@ export interface Learner {
   readonly configVersion?: Zxid
   /** The version of the configuration in the learner's NEWLEADER. The learner activates that configuration at UPTODATE. */
   readonly sentVersion?: Zxid
-  /** Proposals and commits stay in `queue` after NEWLEADER, until UPTODATE (BROADCAST-36). */
+  /**
+   * If this is set, proposals and commits for this learner stay in `queue` even after NEWLEADER, until it is sent UPTODATE
+   * (BROADCAST-36).
+   */
   readonly isHeld?: true
 }
 
@@ -61,7 +70,7 @@ export interface LeaderContext extends Store, Effects {
   readonly epoch: number
   /** The connected learners, sorted by sid. */
   readonly learners: readonly Learner[]
-  /** The voters that have sent FOLLOWERINFO. In this set and the next two, the leader counts too. */
+  /** The voters that have sent FOLLOWERINFO. The leader also adds itself to this list, to `accepted` and to `synced`. */
   readonly connected: readonly Sid[]
   /** The voters that have accepted the new epoch. */
   readonly accepted: readonly Sid[]
@@ -77,13 +86,13 @@ export type LeaderEvent =
   | { readonly type: 'LEAD' }
   /** The disk write that the current state waits for is complete. */
   | { readonly type: 'WRITE' }
-  /** The log has written the oldest waiting transaction. */
+  /** The oldest transaction in `toLog` has been written to the log on disk. */
   | { readonly type: 'LOG' }
   | { readonly type: 'SNAPSHOT' }
   | { readonly type: 'DISK_ERROR' }
   /** A client of this server asks for a write. */
   | { readonly type: 'CLIENT'; readonly request: number }
-  /** A client asks for other members. */
+  /** A client asks to change the ensemble's configuration to `members`. */
   | { readonly type: 'RECONFIG'; readonly request: number; readonly members: Members }
   /**
    * The packets for a learner are ready to send. `fuzzy` lists the request numbers of the transactions that were applied
@@ -97,13 +106,13 @@ export type LeaderEvent =
       readonly holds?: true
     }
   | { readonly type: 'CLOSED'; readonly from: Sid }
-  /** No quorum for too long. */
+  /** The leader steps down, because it has been without a quorum for too long. */
   | { readonly type: 'GIVE_UP' }
   | Arrival<LearnerPacket>
 
 export type On<Type extends LeaderEvent['type']> = Extract<LeaderEvent, { readonly type: Type }>
 
-/** A server that begins to lead. */
+/** Returns the initial variables of a server that begins to lead. */
 export function leaderOf({ sid, ensemble, disk, database, toLog }: Store): LeaderContext {
   return {
     sid,
@@ -111,7 +120,7 @@ export function leaderOf({ sid, ensemble, disk, database, toLog }: Store): Leade
     disk,
     database,
     toLog,
-    // Only a learner reports itself as empty.
+    // `startsOver` makes a learner reconnect as an empty server, so it never applies to a leader.
     startsOver: false,
     epoch: 0,
     learners: [],
@@ -135,7 +144,7 @@ export const isParticipant = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
 export const isObserving = (leader: LeaderContext, sid: Sid): boolean =>
   learnerOf(leader, sid)?.observes === true
 
-/** Adds a learner, or replaces the one with its sid. */
+/** Adds a learner to the leader's list, replacing any learner with the same sid. */
 export function put(leader: LeaderContext, learner: Learner): LeaderContext {
   const others = leader.learners.filter(({ sid }) => sid !== learner.sid)
   return { ...leader, learners: [...others, learner].sort((a, b) => a.sid - b.sid) }

@@ -128,7 +128,7 @@ export const leaderMachine = setup({
     addAck: does<'ACK'>(actions.addAck),
     commitAcked: does(actions.commitAcked),
     writeSnapshot: does(actions.writeSnapshot),
-    // Drops the record whose disk write has failed, and all that are queued behind it.
+    // Drops the transaction whose write to the log has failed, and all transactions that are queued behind it.
     loseOldest: does(actions.loseOldest),
     dropLearner: does<'CLOSED'>(actions.dropLearner),
     closeLearners: does(actions.closeLearners),

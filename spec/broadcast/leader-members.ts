@@ -25,8 +25,8 @@ import type { Configuration, Ensemble, Members, Voters } from './broadcast-types
 import { counterOf, makeZxid, type Sid } from './zxid.js'
 
 /**
- * RECONFIGURATION-21: the old voters, to store with a proposal that is made while a configuration is pending. The proposal
- * needs their quorum too, even if the new configuration becomes active first.
+ * RECONFIGURATION-21: returns the voters of the active configuration, to be stored with a proposal that is made while a
+ * configuration is pending. The proposal needs their quorum too, even if the new configuration becomes active first.
  */
 export const alsoNeeding = (ensemble: Ensemble): Pick<Outstanding, 'earlier'> =>
   isChanging(ensemble) ? { earlier: votersOf(ensemble) } : {}

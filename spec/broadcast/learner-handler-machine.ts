@@ -9,11 +9,11 @@
  */
 import { setup } from 'xstate'
 
-/** The steps of a learner's connection. */
+/** The events that move a learner's connection from one stage to the next. */
 export type LearnerHandlerEvent =
-  /** The leader sends the epoch. */
+  /** The leader offers its new epoch to the learner, with LEADERINFO. */
   | { readonly type: 'OFFER' }
-  /** The learner has accepted the epoch, but no quorum has yet. */
+  /** The learner has accepted the new epoch, but must wait until a quorum has accepted it. */
   | { readonly type: 'WAIT' }
   /** The leader works out which transactions the learner lacks, and collects them. */
   | { readonly type: 'SYNCHRONIZE' }
@@ -101,7 +101,7 @@ export const learnerHandlerMachine = setup({
   types: { events: {} as LearnerHandlerEvent },
 }).createMachine(config)
 
-/** The stage of a learner's connection: a state of the machine. */
+/** The stage of a learner's connection, which is a state of `learnerHandlerMachine`. */
 export type Stage = keyof typeof config.states
 
 /** The first stage of every connection. */
@@ -115,7 +115,7 @@ const transitions = new Map<Stage, Transitions>(
   ]),
 )
 
-/** The stage after an event. Throws if the machine has no such transition. */
+/** Returns a learner's stage after an event. Throws if `learnerHandlerMachine` has no transition for that event in that stage. */
 export function stageAfter(stage: Stage, event: LearnerHandlerEvent['type']): Stage {
   const transition = transitions.get(stage)?.[event]
   if (transition === undefined) throw new Error(`a learner that is ${stage} takes no ${event}`)

@@ -14,14 +14,14 @@ import { counterOf, type Sid, type Zxid } from './zxid.js'
 
 export const isVoter = ({ participants }: Ensemble, sid: Sid): boolean => participants.includes(sid)
 
-/** Whether members are pending. */
+/** Whether a new configuration has been proposed and is not active yet. */
 export const isChanging = ({ pending }: Ensemble): boolean => (pending ?? null) !== null
 
-/** Whether a server votes now, or will when the pending members are active. */
+/** Whether a server votes now, or will once the pending configuration is active. */
 export const willVote = (ensemble: Ensemble, sid: Sid): boolean =>
   isVoter(ensemble, sid) || ensemble.pending?.participants.includes(sid) === true
 
-/** RECONFIGURATION-47: whether the pending members give a vote to a server that has none. */
+/** RECONFIGURATION-47: whether a server is a voter in the pending configuration, but not in the active one. */
 export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
   willVote(ensemble, sid) && !isVoter(ensemble, sid)
 
@@ -31,14 +31,17 @@ export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
  */
 export const reconfigOf = (version: Zxid): Zxid => (counterOf(version) === 0 ? 0 : version)
 
-/** RECONFIGURATION-46: whether a server with this active version has missed a reconfig. */
+/**
+ * RECONFIGURATION-46: whether a server whose active configuration has the version `known` has missed a reconfig that the
+ * given ensemble has activated.
+ */
 export const missesReconfig = (known: Zxid, { version = 0 }: Ensemble): boolean => known < reconfigOf(version)
 
-/** The members that a transaction proposes; undefined for any other write. */
+/** Returns the configuration that a reconfig transaction proposes, or undefined for any other write. */
 export const proposedBy = ({ zxid, members }: Txn): Configuration | undefined =>
   members === undefined ? undefined : { version: zxid, ...members }
 
-/** The members that are active; undefined if they can't change. */
+/** Returns the active configuration, or undefined if reconfiguration is disabled. */
 export const activeOf = ({ version, participants, observers, groups }: Ensemble): Configuration | undefined =>
   version === undefined
     ? undefined
@@ -51,13 +54,16 @@ export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
   return { ...withoutGroups, ...members }
 }
 
-/** The last members that a server has seen. */
+/**
+ * Returns the newest configuration that a server knows, which is the pending one if there is one, and otherwise the active
+ * one.
+ */
 export const seenBy = (ensemble: Ensemble): Configuration | undefined =>
   ensemble.pending ?? activeOf(ensemble)
 
 /**
- * RECONFIGURATION-54: whether a server adopts a configuration. Without `reconfigEnabled`, it adopts only a configuration from
- * a reconfig that its own server list hasn't overridden.
+ * RECONFIGURATION-54: whether a server adopts a configuration. Without `reconfigEnabled`, it adopts a configuration only if
+ * a reconfig created it, and the server list in its `zoo.cfg` hasn't overridden that reconfig.
  */
 export const adopts = (
   { reconfigEnabled = true, overridden = 0 }: Ensemble,
@@ -88,8 +94,8 @@ export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
 }
 
 /**
- * Activates a configuration if it is newer than the active one. A pending configuration that is newer still remains pending
- * (BROADCAST-103, RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77).
+ * Activates a configuration if it is newer than the active one. A pending configuration stays pending only if it is newer
+ * than the activated one (BROADCAST-103, RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77).
  */
 export function activate(ensemble: Ensemble, active: Configuration | undefined): Ensemble {
   const { version, pending } = ensemble
@@ -102,7 +108,7 @@ export function activate(ensemble: Ensemble, active: Configuration | undefined):
 
 /**
  * ELECTION-77: activates a configuration that arrived in an election notification, unless it is older than the reconfig that
- * this server's own list has overridden (RECONFIGURATION-52).
+ * the server list in this server's `zoo.cfg` has overridden (RECONFIGURATION-52).
  */
 export const adopt = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
   (sent?.version ?? 0) < (ensemble.overridden ?? 0) ? ensemble : activate(ensemble, sent)
@@ -116,6 +122,6 @@ export function decidingOn(ensemble: Ensemble, zxid: Zxid): Ensemble {
   return precedesReconfig ? { ...ensemble, pending: null } : ensemble
 }
 
-/** RECONFIGURATION-11: whether some servers would be a quorum of new members. */
+/** RECONFIGURATION-11: whether the given servers are a quorum for writes in the configuration `members`. */
 export const areEnoughFor = (members: Voters, sids: readonly Sid[]): boolean =>
   isQuorumIn(quorumsOf(members, 'write'), sids)

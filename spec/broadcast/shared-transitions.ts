@@ -8,7 +8,7 @@
  * transition.
  */
 
-/** A disk error during synchronization: the learner leaves, and reloads its database from disk. */
+/** Handles a disk error during synchronization. The learner leaves its leader, and reloads its database from disk. */
 export const failedLog = {
   target: '#follower.left',
   actions: ['closeConnection', 'forgetSynchronization'],

@@ -58,12 +58,12 @@ function insert(txns: readonly Txn[], txn: Txn): readonly Txn[] {
   return at === -1 ? [...txns, txn] : [...txns.slice(0, at), txn, ...txns.slice(at)]
 }
 
-/** The store with more records in its log on disk. */
+/** Returns a copy of the store in which the given transactions are appended to the log on disk. */
 export function append<S extends Store>(store: S, txns: readonly Txn[]): S {
   return { ...store, disk: { ...store.disk, log: [...store.disk.log, ...txns] } }
 }
 
-/** The store with applied transactions. */
+/** Returns a copy of the store in which the given transactions are applied to the database in memory. */
 export function applyAll<S extends Store>(store: S, txns: readonly Txn[]): S {
   return {
     ...store,
@@ -84,7 +84,10 @@ export function saveSnapshot<S extends Store>(store: S): S {
   return { ...store, disk: { ...store.disk, snapshot: { zxid: lastProcessed, txns }, log } }
 }
 
-/** The database from disk: changes that were only in memory are lost. */
+/**
+ * Rebuilds the database from disk. Changes that were only in memory are lost, as are transactions that were waiting to be
+ * logged.
+ */
 export function reload<S extends Store>(store: S): S {
   return { ...store, toLog: [], database: restore(store.disk, store.ensemble) }
 }

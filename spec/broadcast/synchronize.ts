@@ -56,8 +56,9 @@ function firstPacket(log: readonly Txn[], peerZxid: Zxid, max: Zxid): LeaderPack
   if (isKnown || counterOf(peerZxid) === 0) return { type: 'DIFF', zxid: max }
   const previous = log.filter(({ zxid }) => zxid < peerZxid).at(-1)
   const next = log.find(({ zxid }) => zxid > peerZxid)
-  // If the epochs differ, the learner may never have had the transaction `previous`. Its history would then still differ from
-  // the leader's after TRUNC.
+  // TRUNC would cut the learner's log back to `previous`. If the leader's next transaction is of another epoch than the
+  // learner's last zxid, the learner may never have had `previous`. Its history would then still differ from the leader's
+  // after TRUNC.
   if (previous === undefined || next === undefined || epochOf(next.zxid) !== epochOf(peerZxid)) return null
   return { type: 'TRUNC', zxid: previous.zxid }
 }

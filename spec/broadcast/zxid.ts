@@ -33,7 +33,7 @@ export function follows(zxid: Zxid, previous: Zxid): boolean {
   return zxid === previous + 1 || (epochOf(zxid) > epochOf(previous) && counterOf(zxid) === 1)
 }
 
-/** As in ZooKeeper's logs: `0x100000001`. */
+/** Formats a zxid in hexadecimal, as ZooKeeper's log messages do, for example `0x100000001`. */
 export function formatZxid(zxid: Zxid): string {
   return `0x${zxid.toString(16)}`
 }

@@ -44,7 +44,7 @@ export function beginRound(context: ElectionContext, { history }: On<'START' | '
   return { ...began, ...tellAll(began) }
 }
 
-/** Sends the proposal to every other voter (ELECTION-31). */
+/** Sends this server's current vote to every other voter (ELECTION-31). */
 export function tellAll(context: ElectionContext): Change {
   const { server } = context
   const notification = proposal(context)
@@ -60,13 +60,13 @@ export function nominate({ server, vote }: ElectionContext): Change {
   return server.isVoter && vote?.leader === nobody ? { vote: { ...vote, leader: server.sid } } : {}
 }
 
-/** Adopts a better vote of this round, and notifies everyone (ELECTION-40). */
+/** Adopts a better vote of this round, and sends it to every other voter (ELECTION-40). */
 export function adopt(context: ElectionContext, notification: NotificationEvent): Change {
   const adopted = { ...context, vote: notification.vote }
   return { ...record(context, notification), vote: adopted.vote, ...tellAll(adopted) }
 }
 
-/** Keeps a vote of this round (ELECTION-41). */
+/** Stores a received vote of this round, replacing the sender's earlier vote (ELECTION-41). */
 export function record({ received }: ElectionContext, notification: NotificationEvent): Change {
   return { received: put(received, heardFrom(notification)) }
 }
@@ -92,7 +92,7 @@ export function answerLagging(context: ElectionContext, { from }: NotificationEv
   return { outbox: [{ to: from, notification: proposal(context) }] }
 }
 
-/** Answers a looking server with the settled vote (ELECTION-36). */
+/** Answers a looking server with this server's final vote and its role (ELECTION-36). */
 export function answer({ server, vote, round }: ElectionContext, { from }: NotificationEvent): Change {
   if (vote === null) return {}
   const state: ServerState =
@@ -122,7 +122,7 @@ export function remember(context: ElectionContext, notification: NotificationEve
   }
 }
 
-/** Makes the current proposal final, because no better vote has arrived during the final wait (ELECTION-46). */
+/** Makes this server's current vote final, because a quorum shares it and no better vote has arrived in time (ELECTION-46). */
 export function settle(context: ElectionContext): Change {
   return { ...looksNoMore, supporters: supportersOfProposal(context) }
 }
@@ -156,7 +156,7 @@ export function updateEpoch({ vote }: ElectionContext, { peerEpoch }: On<'ESTABL
   return { vote: vote === null ? null : { ...vote, peerEpoch } }
 }
 
-/** From now on, the new configurations decide who votes (ELECTION-77). */
+/** Switches to the active and pending configurations in the event, which decide from now on who votes (ELECTION-77). */
 export function useMembers({ server }: ElectionContext, { ensemble }: On<'RECONFIGURED'>): Change {
   return { server: serverOf(server.sid, ensemble) }
 }

@@ -88,9 +88,9 @@ export function isBetterProposal(
 }
 
 /**
- * Whether a notification is dropped during the final wait, because its vote isn't better (ELECTION-44). That applies even if
- * it has a later round or comes from a leader. Notifications from non-voters and from earlier rounds aren't dropped, because
- * their senders still need a response.
+ * Whether a notification is dropped while this server waits for a better vote, because the notification's vote isn't better
+ * (ELECTION-44). That applies even if it has a later round or comes from a leader. Notifications from non-voters and from
+ * earlier rounds aren't dropped, because their senders still need a response.
  */
 export function isNothingBetter(
   context: ElectionContext,

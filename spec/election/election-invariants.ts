@@ -144,9 +144,9 @@ export const knownInvariants: readonly KnownInvariant[] = [
     name: 'who waits and has heard all other voters has nothing better to wait for',
     broken(server, local, world, processOf, order) {
       const { value, vote, round, received } = local
-      // This invariant justifies skipping the final wait. Once a server has every voter's vote of this round, no better vote
-      // may still be on its way to that server. The check stops once a leader is established, because that changes the
-      // histories.
+      // This invariant justifies skipping the wait for a better vote. Once a server has every voter's vote of this round, no
+      // better vote may still be on its way to that server. The check stops once a leader is established, because that
+      // changes the servers' epochs and zxids.
       if (!isWithin(value, 'looking.settling') || vote === null || world.established > 0) return null
       const others = server.voters.filter((sid) => sid !== server.sid)
       const hasVoted = (sid: Sid) => received.some(({ from, state }) => from === sid && state === 'looking')
@@ -167,14 +167,14 @@ export const knownInvariants: readonly KnownInvariant[] = [
 ]
 
 /**
- * Reports a server that voted for the elected leader although its own first vote was better. The check stops once a leader is
- * established, because that changes the histories.
+ * Reports a server that voted for the elected leader although its own first vote was better. The check stops once a leader
+ * is established, because that changes the servers' epochs and zxids.
  */
 function findBetterSupporter(
   ...[server, local, world, processOf, order = compareVotes]: Parameters<KnownInvariant['broken']>
 ): string | null {
   const { vote } = local
-  // A looking voter can answer an observer with the vote of an earlier round (ELECTION-62).
+  // Observers are not checked, because a looking voter can answer an observer with the vote of an earlier round (ELECTION-62).
   if (!server.isVoter || !hasSettled(local) || vote === null || world.established > 0) return null
   // A supporter that was already following or leading has only reported its leader, and hasn't compared votes.
   for (const { sid, isLooking: voted } of local.supporters) {
@@ -222,7 +222,7 @@ export const wholeInvariants: readonly WholeInvariant[] = [
   },
 ]
 
-/** The rules that a step can break, with their descriptions. */
+/** The rules that are checked on each transition rather than on each state, with their descriptions. */
 export const stepRules: Readonly<Record<string, string>> = {
   'ELECTION-80': 'no step makes a proposal worse',
   'ELECTION-81': 'no step takes a round back',
@@ -241,7 +241,8 @@ export function brokenByStep(
 ): BrokenByStep | null {
   if (event.type === 'CRASH') return null
   const { sid, ensemble } = server
-  // ELECTION-27: nobody has counted this server's vote, so it may move to a looking voter's round, even an earlier one.
+  // ELECTION-27: a server that a reconfig is adding votes for nobody at first. No server counts that vote, so its sender may
+  // move to a looking voter's round, even an earlier one.
   const joinsVoter =
     before.vote?.leader === nobody &&
     isJoining(server) &&

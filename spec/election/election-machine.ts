@@ -23,7 +23,7 @@ export function beforeStart(server: Server): ElectionContext {
   return { server, ...nothingKnown, outbox: [] }
 }
 
-/** The machine's types, guards and actions: the result of xstate's `setup`. */
+/** The types, guards and actions of the election machine, as xstate's `setup` returns them. */
 export const electionSetup = setup({
   types: { context: {} as ElectionContext, events: {} as ElectionEvent, input: {} as Server },
   guards: {
@@ -86,7 +86,7 @@ const settled = {
   },
 } as const
 
-/** The machine's definition, which variants patch. */
+/** The states and transitions of the election machine. A variant (a user's change of the protocol) patches this object. */
 export const electionConfig = {
   id: 'election',
   description: 'How a server finds the leader',

@@ -26,11 +26,11 @@ import { isWithin } from '../notation/is-within.js'
 /** The members of an election, and their initial state. */
 export interface ElectionSetup {
   readonly ensemble: Ensemble
-  /** Each server's history, by sid ascending, observers included. */
+  /** Each server's initial epoch and last zxid, sorted by sid. Observers are included. */
   readonly histories: readonly History[]
   /** The number of notifications that a channel holds; at least 1. */
   readonly capacity: number
-  /** Whether a server that starts gets the last notification again. */
+  /** Whether the other servers resend their last notification to a server when it starts. */
   readonly repeats: boolean
 }
 
@@ -39,7 +39,7 @@ export type ElectionNote =
   | { readonly type: 'sends'; readonly sends: readonly Send[] }
   | ({ readonly type: 'broken' } & BrokenByStep)
 
-/** The part of a server's state that the world sees. */
+/** The part of a server's state that the environment can read when it chooses its next action. */
 export interface ElectionView {
   readonly value: string
   readonly round: number
@@ -76,16 +76,19 @@ export interface ElectionWorldStep {
 }
 
 export interface ElectionNetwork {
-  /** By process: the servers by sid ascending, including observers. */
+  /** All servers, including observers, sorted by sid. A server's index in this list is its `process` number. */
   readonly servers: readonly Server[]
   initial(): { readonly locals: readonly ElectionLocal[]; readonly world: ElectionWorld }
   events(process: number, local: ElectionLocal): readonly ElectionEvent[]
   step(process: number, local: ElectionLocal, event: ElectionEvent): ElectionNetworkStep | null
   view(process: number, local: ElectionLocal): ElectionView
   worldSteps(world: ElectionWorld, views: readonly ElectionView[]): readonly ElectionWorldStep[]
-  /** Applies a note of a server's step to the world. */
+  /** Updates the environment with what a server has reported after an event: the notifications that it sends, or a violation. */
   learn(world: ElectionWorld, process: number, note: ElectionNote): ElectionWorld
-  /** ELECTION-87: one server leads, and all others that are up follow or observe it. */
+  /**
+   * ELECTION-87: whether the election is over, which means that one server leads a quorum, and all others that are up follow
+   * or observe it.
+   */
   isSettled(world: ElectionWorld, views: readonly ElectionView[]): boolean
   /** Whether a server has a reason to start a new election, because the result of its last one no longer holds (ELECTION-24). */
   hasCause(process: number, views: readonly ElectionView[]): boolean
@@ -94,7 +97,10 @@ export interface ElectionNetwork {
 /** Whether a server's process runs. */
 export const isUp = ({ value }: ElectionView): boolean => value !== 'stopped'
 
-/** The network. `step` runs a server's machine; by default it is xstate's own. */
+/**
+ * Builds the model of an election that the checker explores. `step` applies an event to one server, by default with xstate's
+ * interpreter.
+ */
 export function electionNetwork(setup: ElectionSetup, step: StepElection = stepElection): ElectionNetwork {
   const { ensemble, histories, capacity, repeats } = setup
   // All servers have the same list of voters, so any sid will do.
@@ -230,7 +236,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return own < offered || (own === offered && !synchronized[process])
   }
 
-  /** Some servers store their leader's history, and learn its epoch. */
+  /** Synchronizes the servers in `members`, which gives each of them the leader's epoch and last zxid (`history`). */
   function synchronize(members: readonly number[], history: History, world: ElectionWorld) {
     const after: ElectionWorld = {
       ...world,
@@ -289,7 +295,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   }
 }
 
-/** The world after a server has left its role, so that it must be synchronized again. */
+/** Returns the environment after a server has left its role. That server no longer counts as synchronized with a leader. */
 function withoutRole(process: number, world: ElectionWorld): ElectionWorld {
   const { synchronized } = world
   return synchronized?.[process] === true

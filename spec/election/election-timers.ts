@@ -1,11 +1,11 @@
 /**
- * The deadlines of an election, in milliseconds. The machine allows RESEND and SETTLE at any moment, and these functions define
- * when they are due.
+ * This file defines the deadlines of an election, in milliseconds. `election-machine.ts` allows RESEND and SETTLE at any
+ * moment, and these functions define when they are due.
  */
 import type { ElectionEvent } from './election-types.js'
 import type { ElectionState } from './step-election.js'
 
-/** ELECTION-35 */
+/** ELECTION-35: how long a looking server waits before it resends its vote. The wait doubles from `first` up to `longest`. */
 export interface ResendIntervals {
   readonly first: number
   readonly longest: number
@@ -13,14 +13,17 @@ export interface ResendIntervals {
 
 export interface ElectionTimers {
   readonly intervals: ResendIntervals
-  /** ELECTION-35: the current interval, and its beginning. */
+  /**
+   * ELECTION-35: the server resends its vote once it has received nothing for `interval` milliseconds, counted from
+   * `silentSince`.
+   */
   readonly interval: number
   readonly silentSince: number
-  /** ELECTION-44 */
+  /** ELECTION-44: the time at which the server's wait for a better vote began or was last restarted. */
   readonly waitsSince: number
 }
 
-/** The machine's state after an event, and the rules that have led there. */
+/** A server's election state after an event, with the ids of the rules that the transition applied. */
 export type TakenStep = ElectionState & { readonly rules: readonly string[] }
 
 export interface Timeout {
@@ -29,7 +32,7 @@ export interface Timeout {
   readonly at: number
 }
 
-/** ELECTION-44 */
+/** ELECTION-44: how many milliseconds a server waits for a better vote once a quorum agrees with its own. */
 const wait = 200
 
 export function firstElectionTimers(
@@ -38,7 +41,7 @@ export function firstElectionTimers(
   return { intervals, interval: intervals.first, silentSince: 0, waitsSince: 0 }
 }
 
-/** The timers after a step of the machine. */
+/** Returns a server's timers after it has handled an event, restarting those that the event affects. */
 export function restartTimers(
   timers: ElectionTimers,
   event: ElectionEvent,
@@ -46,7 +49,7 @@ export function restartTimers(
   now: number,
 ): ElectionTimers {
   const { first, longest } = timers.intervals
-  // ELECTION-44. The wait continues after notifications that are ignored, or come from servers without a vote.
+  // ELECTION-44: the wait for a better vote restarts, except after a notification that is ignored or comes from a non-voter.
   const next = applies(step, 'ELECTION-33', 'ELECTION-42', 'ELECTION-44')
     ? { ...timers, waitsSince: now }
     : timers
@@ -73,7 +76,7 @@ export const beginsRound = (step: TakenStep): boolean =>
   applies(step, 'ELECTION-23', 'ELECTION-24', 'ELECTION-34', 'ELECTION-77')
 
 /**
- * Whether a server may skip the final wait, because every voter has voted or is unreachable (ELECTION-49).
+ * Whether a server may skip the wait for a better vote, because every voter has voted or is unreachable (ELECTION-49).
  * @param voted the servers that have sent a vote in this round
  * @param failedAt the time of the last failed connection to each server that has sent nothing since
  */
@@ -89,7 +92,10 @@ export function maySettleEarly(
   return value === 'looking.settling' && isVoter && voters.every(isAccountedFor)
 }
 
-/** ELECTION-39: the time from which a looking server replaces its connection to a silent voter. */
+/**
+ * ELECTION-39: returns the time at which a looking server replaces its connection to a voter that has been silent since
+ * `heardAt`.
+ */
 export const reconnectsAt = (heardAt: number, syncLimit: number, tickTime: number): number =>
   heardAt + syncLimit * tickTime
 

@@ -27,20 +27,20 @@ export type ServerState = 'looking' | 'following' | 'leading' | 'observing'
 export interface Notification {
   readonly state: ServerState
   readonly vote: Vote
-  /** The sender's round: the wire's `electionEpoch`. */
+  /** The sender's round, which is called `electionEpoch` on the wire. */
   readonly round: number
 }
 
 /** The members of the ensemble and its quorums. */
 export interface Ensemble {
-  /** One quorum system, or two while the configuration changes (QUORUM-30). */
+  /** The quorums of the active configuration, followed during a reconfiguration by those of the pending one (QUORUM-30). */
   readonly quorums: readonly QuorumSystem[]
   readonly observers: readonly Sid[]
 }
 
 /**
- * A server's id and its view of the ensemble (ELECTION-10). It is part of the machine's context, and only the event
- * RECONFIGURED changes it.
+ * A server's id and its view of the ensemble (ELECTION-10). It is part of `ElectionContext`, and only the event RECONFIGURED
+ * changes it.
  */
 export interface Server {
   readonly sid: Sid
@@ -73,9 +73,9 @@ export interface Send {
 /** A server's state in the election. */
 export interface ElectionContext {
   readonly server: Server
-  /** The logical clock; 0 before the first round (ELECTION-16). */
+  /** The number of this server's election round, Apache's `logicalclock`. It is 0 before the first round (ELECTION-16). */
   readonly round: number
-  /** Its history at the round's start. */
+  /** This server's own epoch and last zxid at the beginning of the round. */
   readonly own: History
   /**
    * The server's current proposal while it looks for a leader, and its final vote afterwards. It is null before the first
@@ -117,13 +117,16 @@ export type ElectionEvent =
   | ({ readonly type: 'NOTIFICATION' } & Heard)
   /** Nothing has arrived for some time (ELECTION-35). */
   | { readonly type: 'RESEND' }
-  /** The wait is over, and no better vote has arrived (ELECTION-46). */
+  /** A quorum agrees with this server's vote, and the wait for a better vote has ended without one (ELECTION-46). */
   | { readonly type: 'SETTLE' }
   /** The leader's epoch is established (ELECTION-58). */
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
-  /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
+  /** In a reconfiguration, the outgoing leader has chosen its successor, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: Sid }
-  /** The server's active or pending configuration has changed (ELECTION-77). The history in its vote may change with it. */
+  /**
+   * The server's active or pending configuration has changed (ELECTION-77). If `history` is given, the next round uses it as
+   * the server's epoch and last zxid.
+   */
   | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble; readonly history?: History }
   | { readonly type: 'CRASH' }
 

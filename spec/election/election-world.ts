@@ -19,7 +19,7 @@ export interface ElectionWorld {
   readonly channels: readonly (readonly (readonly Notification[])[])[]
   /** `sent[from][to]` is the last notification sent. It is kept only if the model resends it to a restarted server (`repeats`). */
   readonly sent: readonly (readonly (Notification | null)[])[]
-  /** The violation of a step, or null (ELECTION-80, ELECTION-81). */
+  /** The first violation that a server's transition has caused, or null if there is none (ELECTION-80, ELECTION-81). */
   readonly broken: BrokenByStep | null
 }
 

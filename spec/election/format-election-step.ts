@@ -14,7 +14,7 @@ export type ElectionWorldAction =
     }
   | { readonly type: 'deliver'; readonly from: number; readonly process: number }
 
-/** Describes a step in one line. `names` has the servers' names by index. */
+/** Describes an action of the environment in one line. `names` lists the servers' names by index. */
 export function formatAction(action: ElectionWorldAction, names: readonly string[]): string {
   const name = names[action.process]
   switch (action.type) {

@@ -16,8 +16,8 @@ export function formatVote({ leader, zxid, peerEpoch }: Vote): string {
 export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxid) : `0x${zxid.toString(16)}`)
 
 /**
- * The fields that the spec itself defines. Any other field was added by a variant (a user's change of the protocol), and is
- * printed after these.
+ * The fields of a notification, and of a server's state, that the spec itself defines. Any other field was added by a
+ * variant (a user's change of the protocol), and is printed after these.
  */
 const notificationFields = ['state', 'vote', 'round', 'from', 'type']
 const localFields = ['value', 'server', 'outbox', ...Object.keys(nothingKnown)]

@@ -14,7 +14,10 @@ import {
   type Server,
 } from './election-types.js'
 
-/** `value` is the machine's state, such as `looking.settling`. */
+/**
+ * One server's election state as the model checker stores it. `value` is the state of its election machine, such as
+ * `looking.settling`.
+ */
 export type ElectionLocal = Omit<ElectionContext, 'server' | 'outbox'> & { readonly value: string }
 
 /** The result of applying one event to a server. */
@@ -67,7 +70,7 @@ export function timeoutsOf(
   return timeouts.filter((event) => step.can?.(state, event) ?? step(state, event) !== null)
 }
 
-/** @deprecated Use {@link timeoutsOf}, which knows the states of a variant too. */
+/** @deprecated Use {@link timeoutsOf}, which also handles the states that a variant adds. */
 export function ownEvents({ value }: ElectionLocal): readonly ElectionEvent[] {
   if (value === 'looking.settling') return [{ type: 'SETTLE' }]
   return value === 'looking.collecting' ? [{ type: 'RESEND' }] : []
@@ -85,8 +88,8 @@ export function queued(
 }
 
 /**
- * The number of fields in the machine's context, which are the stored fields plus `server` and `outbox`. If a context has
- * more fields, a variant has added them.
+ * The number of fields in an `ElectionContext`, which are those of `nothingKnown` plus `server` and `outbox`. If a context
+ * has more fields, a variant has added them.
  */
 const variables = Object.keys(nothingKnown).length + 2
 

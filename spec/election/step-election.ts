@@ -20,14 +20,17 @@ export interface ElectionStep extends ElectionState {
   readonly rules: readonly string[]
 }
 
-/** Returns null if no transition accepts the event in this state. */
+/** A function that applies one event to a server's election state. It returns null if no transition accepts the event. */
 export interface StepElection {
   (state: ElectionState, event: ElectionEvent): ElectionStep | null
-  /** Whether a transition accepts the event, without taking it. */
+  /** Checks whether some transition accepts the event, but doesn't execute that transition. */
   readonly can?: (state: ElectionState, event: ElectionEvent) => boolean
-  /** A server's first state, if a variant may change it. */
+  /**
+   * Returns a server's initial state. If this is missing, the spec's initial state is used, so only a variant of the
+   * protocol needs it.
+   */
   readonly first?: (server: Server) => ElectionState
-  /** The order of votes, if a variant may change it. */
+  /** Compares two votes. If this is missing, the spec's order is used, so only a variant of the protocol needs it. */
   readonly order?: VoteOrder
 }
 

@@ -27,9 +27,9 @@ export function supportersOfProposal({ server, vote, received }: ElectionContext
 }
 
 /**
- * Returns the servers of this round that support the leader in a claim (ELECTION-52). A looking server must have exactly the
- * same vote. A server that leads or follows only needs the same leader, because the epoch in its vote may have changed since
- * the election.
+ * `claim` is a notification from a server that already leads or follows. Returns the servers of this round that support the
+ * same leader (ELECTION-52). A looking server must have exactly the same vote. A server that leads or follows only needs the
+ * same leader, because the epoch in its vote may have changed since the election.
  */
 export function supportersInRound(context: ElectionContext, claim: Heard): readonly Supporter[] {
   const { server, vote } = context
@@ -41,8 +41,8 @@ export function supportersInRound(context: ElectionContext, claim: Heard): reado
 }
 
 /**
- * Returns the leading or following servers whose vote has the same leader and peer epoch as the claim. Their rounds and zxids
- * don't matter (ELECTION-54).
+ * Returns the leading or following servers whose vote has the same leader and peer epoch as the notification `claim`. Their
+ * rounds and zxids don't matter (ELECTION-54).
  */
 export function supportersOutside(context: ElectionContext, claim: Heard): readonly Supporter[] {
   return inOrder(
@@ -52,7 +52,10 @@ export function supportersOutside(context: ElectionContext, claim: Heard): reado
   )
 }
 
-/** Whether some servers are a quorum (ELECTION-42). */
+/**
+ * Whether the given supporters are a quorum. During a reconfiguration, they must be a quorum of both configurations
+ * (ELECTION-42).
+ */
 export function isEnough({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
   return isQuorumOfAll(server.ensemble.quorums, sidsOf(supporters))
 }
@@ -67,9 +70,9 @@ export function isEnoughToJoin({ server }: ElectionContext, supporters: readonly
 }
 
 /**
- * Whether the leader in a claim is known to lead (ELECTION-53). Another server must have announced that itself. If the leader
- * is this server, the claim must be from this server's round. Without this check, followers that haven't noticed a crash
- * could make other servers follow a dead leader.
+ * Whether the server that the notification `claim` reports as the leader is known to lead (ELECTION-53). If it is another
+ * server, it must itself have sent a notification with the state `leading`. If it is this server, `claim` must be from this
+ * server's round. Without this check, followers that haven't noticed a crash could make other servers follow a dead leader.
  */
 export function leads({ server, round }: ElectionContext, tally: readonly Heard[], claim: Heard): boolean {
   const { leader } = claim.vote

@@ -16,12 +16,12 @@ export const nobody = -(2 ** 63)
 /** The zxid of a server that may have lost its data (ELECTION-22). */
 export const unknownZxid = -1
 
-/** A zxid as a number. */
+/** Combines an epoch and a counter into a zxid, which the spec stores as a plain number. */
 export function zxidOf(epoch: number, counter: number): number {
   return epoch * 2 ** 32 + counter
 }
 
-/** The epoch in which a zxid was given; 0 where there is none. */
+/** Returns a zxid's epoch, or 0 for the negative placeholders `unknownZxid` and `nobody`. */
 export function epochOf(zxid: number): number {
   return Math.max(0, Math.floor(zxid / 2 ** 32))
 }
@@ -40,7 +40,10 @@ export function compareHistories(one: History, other: History): number {
   return one.peerEpoch - other.peerEpoch || one.zxid - other.zxid
 }
 
-/** Negative, zero or positive: by history, then sid (ELECTION-13). */
+/**
+ * Compares two votes by epoch, then by last zxid, then by sid (ELECTION-13). The result is positive if the first vote is
+ * better.
+ */
 export function compareVotes(one: Vote, other: Vote): number {
   return compareHistories(one, other) || one.leader - other.leader
 }
@@ -84,13 +87,16 @@ export const isActive = ({ sid, ensemble }: Pick<Server, 'sid' | 'ensemble'>): b
 export const isJoining = (server: Server): boolean =>
   !isActive(server) && (server.isVoter || !server.ensemble.observers.includes(server.sid))
 
-/** A server of an ensemble. */
+/**
+ * Builds the description of one server in an ensemble. Its `voters` are those of the active and the pending configuration
+ * together.
+ */
 export function serverOf(sid: Sid, ensemble: Ensemble): Server {
   const voters = [...new Set(ensemble.quorums.flatMap(votersOf))].sort((a, b) => a - b)
   return { sid, isVoter: voters.includes(sid), ensemble, voters }
 }
 
-/** Whether a server's vote has weight (QUORUM-24). */
+/** Whether a server may be elected, which requires a weight above 0 in the active or the pending configuration (QUORUM-24). */
 function canLead({ quorums }: Ensemble, sid: Sid): boolean {
   return quorums.some((system) => weightOf(system, sid) > 0)
 }

@@ -16,9 +16,9 @@ export interface LocalSessionContext {
 }
 
 export type LocalSessionEvents =
-  /** Its client creates an ephemeral. */
+  /** The session's client asks to create an ephemeral znode. */
   | { readonly type: 'ASK_TO_OWN' }
-  /** The createSession transaction that makes it global has taken effect. */
+  /** The createSession transaction that makes the session global has taken effect. */
   | { readonly type: 'CREATED' }
   /** The client reconnects to the server that holds the session. */
   | { readonly type: 'RENEW_HERE' }
@@ -26,7 +26,10 @@ export type LocalSessionEvents =
   | { readonly type: 'RENEW_ELSEWHERE' }
   | { readonly type: 'CLOSE' }
   | { readonly type: 'OVERDUE' }
-  /** Its server has lost its leader, or stopped leading. */
+  /**
+   * The session's server has lost its leader, or has stopped leading. `isCreationKept` says whether the next leader has the
+   * session's createSession transaction.
+   */
   | { readonly type: 'LEADER_LOST'; readonly isCreationKept: boolean }
 
 const nothing = (): void => {}

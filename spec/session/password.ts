@@ -4,7 +4,10 @@
  */
 import type { Bytes, SessionId } from '../vocabulary/index.js'
 
-/** Apache's constant for passwords. It is public: passwords guard against mistakes, not against attackers (SESSION-15). */
+/**
+ * The constant that Apache combines with a session's id to derive its password. It is public, so passwords guard against
+ * mistakes, not against attackers (SESSION-15).
+ */
 export const secret = 0xb3415c00n
 
 const multiplier = 0x5deece66dn
@@ -17,7 +20,7 @@ export function passwordOf(id: SessionId): Bytes {
   const password = new Uint8Array(16)
   for (let at = 0; at < 16; at += 4) {
     seed = (seed * multiplier + increment) & mask
-    // The upper 32 of the 48 bits, least significant byte first.
+    // Each iteration writes the upper 32 bits of the 48-bit `seed` to the password, least significant byte first.
     const word = Number(seed >> 16n)
     for (let byte = 0; byte < 4; byte++) password[at + byte] = (word >>> (8 * byte)) & 0xff
   }

@@ -8,7 +8,7 @@ export interface Renewal {
   readonly hasPassword: boolean
   /** Whether the session exists, the server has not decided to end it, and no `closeSession` for it has arrived. */
   readonly isOpen: boolean
-  /** The server has accepted the handshake, or has moved the session to its connection. */
+  /** Whether the server has accepted the handshake, or has moved the session to the connection that sent the handshake. */
   readonly isRenewed: boolean
   readonly isRefused: boolean
 }

@@ -12,15 +12,18 @@ import type { SessionSettings } from './timeouts.js'
 
 /** A session, from its createSession transaction to its closeSession transaction (SESSION-10). */
 export interface Session extends Omit<SessionContext, 'settings'> {
-  /** The number of its client's server, if that is known (SESSION-50). */
+  /** The id of the server that the session's client is connected to, or null if that is not known (SESSION-50). */
   readonly owner: number | null
-  /** Its end is decided but not applied yet: it can't be touched, used or renewed (SESSION-32). */
+  /**
+   * Whether the session has expired or been closed, but its closeSession is not applied yet. Such a session can't be
+   * touched, used or renewed (SESSION-32).
+   */
   readonly closing: boolean
 }
 
 export type Sessions = ReadonlyMap<SessionId, Session>
 
-/** When each session was last touched. Milliseconds. */
+/** The time, in milliseconds, at which each session was last touched, which means that its timeout restarted. */
 export type Heard = ReadonlyMap<SessionId, number>
 
 export type SessionInvariant = Invariant<[sessions: Sessions, settings: SessionSettings, heard: Heard]>

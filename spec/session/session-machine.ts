@@ -27,25 +27,28 @@ export interface SessionContext {
   readonly timeOut: number
   /** The time at which the session becomes overdue, unless it is touched first. It is a multiple of tickTime (SESSION-30). */
   readonly expiresAt: number
-  /** The connection that it is on, if any. */
+  /** The client connection that the session is attached to, or null if there is none. */
   readonly connection: ConnectionId | null
 }
 
-/** A handshake without a session id asks for a new session. */
+/** The data with which a new session begins, when a client sends a handshake without a session id. */
 export interface SessionInput {
   readonly id: SessionId
   readonly settings: SessionSettings
   /** The requested timeout. */
   readonly asked: number
   readonly connection: ConnectionId
-  /** When its createSession is ordered (SESSION-27). */
+  /**
+   * The time at which the session's createSession gets its place in the order of writes. The timeout runs from then
+   * (SESSION-27).
+   */
   readonly now: number
 }
 
 export type SessionEvents =
   /** The createSession transaction has taken effect. */
   | { readonly type: 'CREATED' }
-  /** The server has taken a request of the session's client. */
+  /** The server has received a request from the session's client. */
   | { readonly type: 'TOUCH'; readonly now: number }
   /** The session's connection has ended. */
   | { readonly type: 'DISCONNECT' }
@@ -74,7 +77,10 @@ export type SessionEvents =
 const nothing = (): void => {}
 const { when, does } = named<SessionContext, SessionEvents>()
 
-/** A handshake negotiates the timeout, and touches the session. */
+/**
+ * Returns the session's fields after a handshake, which negotiates the timeout, restarts it, and attaches the session to a
+ * connection.
+ */
 function shakeHands(
   { asked, connection, now }: Pick<SessionInput, 'asked' | 'connection' | 'now'>,
   settings: SessionSettings,

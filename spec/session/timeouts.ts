@@ -23,7 +23,10 @@ export function negotiate(
   return Math.min(Math.max(asked, settings.minSessionTimeout), settings.maxSessionTimeout)
 }
 
-/** The end of a time's tick: the next multiple of tickTime after it (SESSION-30). */
+/**
+ * Returns the end of the tick that contains `time`, which is the first multiple of tickTime that is greater than `time`
+ * (SESSION-30).
+ */
 export function endOfTick(time: number, tickTime: number): number {
   return (Math.floor(time / tickTime) + 1) * tickTime
 }

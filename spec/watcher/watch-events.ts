@@ -17,8 +17,8 @@ export type WatcherEvents =
   | { readonly type: Changed; readonly at: 'here' | 'below'; readonly isReadable?: boolean }
   | { readonly type: 'REMOVE_WATCHES'; readonly kind: number }
   /**
-   * An entry of `setWatches`, by which a reconnected client restores a watch. `relativeZxid` is the last zxid that the client
-   * has seen, and `node` the current znode at the path.
+   * An entry of `setWatches`, by which a reconnected client restores a watch. `relativeZxid` is the last zxid that the
+   * client has seen, and `node` holds the zxids of the watched znode, or is undefined if it doesn't exist.
    */
   | {
       readonly type: 'SET_DATA' | 'SET_EXIST' | 'SET_CHILD'
@@ -31,7 +31,8 @@ export type WatcherEvents =
 export type Changed = 'CREATED' | 'DATA_CHANGED' | 'DELETED' | 'CHILDREN_CHANGED'
 
 /**
- * Makes a guard for the events that have `Field`. The cast is safe because the tables use the guard only for those events.
+ * Makes a guard for the events that have a field named `Field`. The cast is safe because the watch tables' transitions use
+ * the guard only for those events.
  */
 const when =
   <Field extends string>(
@@ -40,7 +41,7 @@ const when =
   ({ event }: { readonly event: WatcherEvents }): boolean =>
     holds(event as Parameters<typeof holds>[0])
 
-/** A guard: whether `removeWatches` asks for this type of watch, or for any. */
+/** Makes a guard that holds if a `removeWatches` request specifies the given watcher type, or the type `any`. */
 const names = (type: number) => when<'kind'>(({ kind }) => kind === type || kind === WatcherType.any)
 
 export const guards = {
@@ -61,7 +62,7 @@ export const guards = {
   ),
 }
 
-/** The notifications, by the actions that send them. */
+/** Maps the name of each action to the type of notification that it sends. */
 export const notifications = {
   tellCreated: EventType.NodeCreated,
   tellDataChanged: EventType.NodeDataChanged,
@@ -69,7 +70,7 @@ export const notifications = {
   tellChildrenChanged: EventType.NodeChildrenChanged,
 }
 
-/** The notification of each kind of change. */
+/** Maps each kind of change to the type of notification that reports it. */
 export const eventTypes = {
   created: EventType.NodeCreated,
   deleted: EventType.NodeDeleted,
@@ -96,7 +97,7 @@ export interface Table {
   >
 }
 
-/** The event that an action sends: `NodeCreated` for `tellCreated`. */
+/** Returns the name of the notification that an action sends, such as `NodeCreated` for `tellCreated`. */
 export const eventName = (action: keyof typeof notifications): string => action.replace('tell', 'Node')
 
 /** The effect of an event on a connection's watches on a path. */
@@ -105,7 +106,7 @@ export interface Effect {
   readonly modes: Modes
   /** The notifications to send. Each is sent once, even if several tables fire (WATCHER-35). */
   readonly tells: readonly EventType[]
-  /** The rules that decided; none if the event means nothing here. */
+  /** The ids of the rules that determined this effect. The list is empty if no table has a transition for the event. */
   readonly rules: readonly string[]
 }
 
@@ -134,7 +135,7 @@ export const effectIn =
     return { modes: after, tells: [...tells], rules: [...decided, ...declined].map(({ meta }) => meta.rule) }
   }
 
-/** The machines' actions only name a notification; the model sends it. */
+/** The `tell…` actions do nothing themselves. `effectIn` looks up their names in `notifications` to find out what to send. */
 const tell = (): void => {}
 
 export const actions = {

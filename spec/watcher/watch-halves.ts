@@ -13,7 +13,7 @@ const persistentTables = ['persistent', 'recursive'] as const
 type PersistentTable = (typeof persistentTables)[number]
 
 interface HalvedWatches extends Watches {
-  /** The remaining half of each watch that has only one. */
+  /** For each persistent or recursive watch from which a client has removed one half (data or child), the half that remains. */
   readonly halves?: ReadonlyMap<string, Half>
 }
 
@@ -27,7 +27,7 @@ const keyOf = (table: PersistentTable, path: string, connection: ConnectionId) =
 export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
   change.type === 'deleted' || (change.type === 'childrenChanged') === (table === 'child')
 
-/** A watch's only half; undefined if it has both. */
+/** Returns the half (data or child) that remains of a persistent or recursive watch, or undefined if neither half was removed. */
 export const halfOf = (
   { halves }: HalvedWatches,
   table: PersistentTable,
@@ -57,7 +57,10 @@ export function removeHalf(watches: Watches, path: string, connection: Connectio
   return resetHalves(next, path, connection)
 }
 
-/** Forgets which half was left for each watch that has ended, and for the watch in `setAgain`, which has just been set again. */
+/**
+ * Forgets that a half was removed from a connection's persistent or recursive watch on a path, if that watch has ended. It
+ * does the same for the watch in the table `setAgain`, which the client has just set again, restoring both halves.
+ */
 export function resetHalves(
   watches: Watches,
   path: string,

@@ -11,7 +11,10 @@ import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import { AddWatchMode, ErrorCode, type Zxid } from '../vocabulary/index.js'
 
-/** The list of `setWatches2` in which the client keeps the watch (WATCHER-60). */
+/**
+ * The kind of a watch, which determines the list of `setWatches2` in which the client sends it after a reconnection
+ * (WATCHER-60).
+ */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive'
 
 export interface WatchLifeContext {
@@ -22,12 +25,12 @@ export type WatchLifeEvent =
   /** A read that asked for a watch has completed. Its result `err` is an {@link ErrorCode}. */
   | { readonly type: 'READ'; readonly op: 'exists' | 'getData' | 'getChildren'; readonly err: number }
   | { readonly type: 'ADD_WATCH'; readonly mode: number }
-  /** A change, at the watched path or below it. */
+  /** A znode has changed, either at the watched path or below it. */
   | {
       readonly type: 'CHANGE'
       readonly change: 'created' | 'dataChanged' | 'deleted' | 'childrenChanged'
       readonly at: 'here' | 'below'
-      /** Whether the owner may READ the changed znode (WATCHER-39). */
+      /** Whether the watching client may READ the changed znode (WATCHER-39). */
       readonly isReadable: boolean
     }
   /** The session continues on a new connection. `relativeZxid` is the last zxid that the client has seen. */
@@ -35,7 +38,7 @@ export type WatchLifeEvent =
       readonly type: 'RECONNECTED'
       readonly relativeZxid: Zxid
       readonly node: { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
-      /** Whether the owner may READ that znode (WATCHER-67). The default is true. */
+      /** Whether the watching client may READ the watched znode (WATCHER-67). The default is true. */
       readonly isReadable?: boolean
     }
   | { readonly type: 'REMOVE_WATCHES' | 'CLOSE' | 'CONNECTION_LOST' | 'EXPIRED' }
@@ -54,7 +57,10 @@ export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> 
 const reaches = ({ kind }: WatchLifeContext, { change, at }: Change): boolean =>
   reaching[kind!].includes(change) && (at === 'here' || kind === 'recursive')
 
-/** Whether the znode exists, and shows that the watch missed its change while disconnected (WATCHER-61 to WATCHER-63). */
+/**
+ * Whether the watched znode exists, and was created or changed in a way that would have fired the watch while the client was
+ * disconnected (WATCHER-61 to WATCHER-63).
+ */
 function hasMissed({ kind }: WatchLifeContext, { node, relativeZxid }: ReconnectionEvent): boolean {
   if (node === undefined) return false
   return kind === 'exist' || (kind === 'data' ? node.mzxid : node.pzxid) > relativeZxid

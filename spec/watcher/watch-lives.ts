@@ -1,7 +1,8 @@
 /**
  * Runs the machine `watchLife` for each watch of one connection on one path. That machine decides whether a watch is set,
- * which notifications it sends, and when it ends. The machine of the tables decides where a watch is stored, which watch it
- * replaces, and which watches are affected by a removal or a lost connection.
+ * which notifications it sends, and when it ends. The machine of the watch tables (`watch-tables-machine.ts`, or its
+ * counterpart for 3.8) decides where a watch is stored, which watch it replaces, and which watches are affected by a removal
+ * or a lost connection.
  */
 import { type MachineState, type Stepper, stepper } from '../notation/stepper.js'
 import { AddWatchMode, ErrorCode, type EventType } from '../vocabulary/index.js'
@@ -26,7 +27,7 @@ export const standardLife: Life = {
   isFinal: (value) => watchLifeMachine.states[value]?.type === 'final',
 }
 
-/** For each kind of watch: its mode, and a request that sets it. */
+/** Maps each kind of watch to its mode, and to a request that sets such a watch. */
 const kinds = {
   data: { mode: 'standard', setBy: { type: 'GET_DATA', err: ErrorCode.Ok } },
   exist: { mode: 'standard', setBy: { type: 'EXISTS', err: ErrorCode.NoNode } },
@@ -56,8 +57,9 @@ const restored: Readonly<Partial<Record<WatcherEvents['type'], WatchKind>>> = {
 export class WatchLives {
   private readonly unset: Watch
   /**
-   * The state of a newly set watch of each kind. A table stores a watch in that state simply as its mode, such as `standard`.
-   * A variant may add other states, and a watch in one of those is stored as `state:kind`.
+   * Maps each kind of watch to its state in the machine `watchLife` just after it is set. A watch table stores a watch in
+   * that state simply as its mode, such as `standard`. A variant (a user's change of the protocol) may add other states, and
+   * a watch in one of those is stored as `state:kind`.
    */
   private readonly fresh = {} as Record<WatchKind, Watch>
 
@@ -68,7 +70,8 @@ export class WatchLives {
     this.unset = life.initial()
     for (const kind of Object.keys(kinds) as WatchKind[]) {
       const set = this.step(this.unset, translate(kinds[kind].setBy))
-      // `setWatches` can name a watch that no request sets.
+      // In a variant of `watchLife`, the request may not set this kind of watch. `setWatches` can still restore such a
+      // watch, so it then gets the spec's usual state.
       const value = kinds[kind].mode === 'standard' ? 'oneTimeWatch' : 'persistentWatch'
       this.fresh[kind] = set.context.kind === kind && this.isSet(set) ? set : { value, context: { kind } }
     }
@@ -112,7 +115,7 @@ export class WatchLives {
     return tells.size === 0 && !left.some((watch) => this.isSet(watch))
   }
 
-  /** Adds the step's notifications to `tells`. */
+  /** Applies an event to one watch, and returns the watch's next state. Any notifications that result are added to `tells`. */
   private step(watch: Watch, event: WatchLifeEvent, tells?: Set<EventType>): Watch {
     const after = this.life.step(watch.value, watch.context, event)
     for (const action of after?.transition.actions ?? []) {
@@ -126,7 +129,10 @@ export class WatchLives {
     return context.kind !== null && value !== this.unset.value && !this.life.isFinal(value)
   }
 
-  /** The tables with a new watch. */
+  /**
+   * Returns `modes` with a new watch added to each table that stores its kind. If the watch isn't set, `modes` is returned
+   * unchanged.
+   */
   private place(watch: Watch, modes: Modes, exists: boolean): Modes {
     if (!this.isSet(watch)) return modes
     const { setBy } = kinds[watch.context.kind!]
@@ -157,14 +163,20 @@ export class WatchLives {
   }
 }
 
-/** The mode of the watch in a table's entry. */
+/**
+ * Returns the mode of a stored watch. A watch table stores either the mode itself or, for a state that a variant has added,
+ * `state:kind`.
+ */
 export const plainMode = (stored: string): string => kinds[stored.split(':')[1] as WatchKind]?.mode ?? stored
 
-/** WATCHER-90: Apache 3.8 keeps a persistent watch in two tables, and each half gets only the changes of its table. */
+/**
+ * WATCHER-90: Apache 3.8 stores a persistent or recursive watch in both the data and the child table. Returns true if this
+ * table's copy ignores the change, because only the other table fires for it.
+ */
 const isOtherHalf = (table: TableName, mode: Mode, type: keyof typeof eventTypes): boolean =>
   (table === 'data' || table === 'child') && plainMode(mode) !== 'standard' && !waitsFor(table, { type })
 
-/** Converts an event of the tables' machine to one of `watchLife`. */
+/** Converts an event of the watch tables' machine to the corresponding event of the machine `watchLife`. */
 function translate(event: WatcherEvents): WatchLifeEvent {
   if ('err' in event) return { type: 'READ', op: reads[event.type], err: event.err }
   if ('mode' in event || 'kind' in event) return event

@@ -218,7 +218,10 @@ export const watchTablesMachine = setup({
   },
 })
 
-/** The machine as a plain step function, without xstate. */
+/**
+ * Applies one event to a connection's watches on a path, as `watchTablesMachine` does, but as a plain function without
+ * xstate.
+ */
 export const watchesEffect = effectIn(watchTables)
 
 /** @deprecated Use {@link watchTablesMachine}. */

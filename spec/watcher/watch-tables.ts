@@ -36,12 +36,12 @@ export const noWatches: Watches = { data: new Map(), child: new Map() }
 
 export const tableIn = (watches: Watches, name: TableName): WatchTable => watches[name] ?? noWatches.data
 
-/** One connection's watches on one path: their mode in each table. */
+/** One connection's watches on one path. For each table, it holds the mode of the watch, or `none` if there is no watch. */
 export type Modes = { readonly [Name in keyof Watches]: Mode | 'none' }
 
 export const noModes: Modes = { data: 'none', child: 'none' }
 
-/** The tables in which there is a watch, each with its mode. */
+/** Lists the tables in which `modes` has a watch, as pairs of the table's name and the watch's mode. */
 export const setIn = (modes: Modes): readonly (readonly [TableName, Mode])[] =>
   tableNames.flatMap((name) => {
     const mode = modes[name] ?? 'none'
@@ -81,7 +81,7 @@ export const watchersOf = (watches: Watches, path: string): readonly ConnectionI
   ...new Set(tableNames.flatMap((name) => [...(tableIn(watches, name).get(path)?.keys() ?? [])])),
 ]
 
-/** A path, then its ancestors up to `/`. */
+/** Returns a path followed by each of its ancestors, ending with `/`. */
 export function withAncestors(path: string): readonly string[] {
   const paths = [path]
   for (let at = path; at !== '/' && at.includes('/');) {

@@ -64,7 +64,10 @@ function buildModeStates(
   }
 }
 
-/** Persistent watches are set in both tables. */
+/**
+ * The transitions that set a persistent or recursive watch. The data table and the child table share them, because 3.8
+ * stores such a watch in both.
+ */
 const setPersistent = {
   ADD_WATCH: [
     {
@@ -92,7 +95,7 @@ const setPersistent = {
   },
 } as const
 
-/** Both tables, in xstate's notation. */
+/** The data table and the child table of Apache 3.8, each defined as an xstate state. */
 export const tables = {
   data: {
     description: 'the znode and its data; a new mode replaces the old one',
@@ -185,5 +188,5 @@ export const tables = {
   },
 } as const
 
-/** The effect of an event in Apache 3.8. */
+/** Applies one event to a connection's watches on a path, with the two tables of Apache 3.8. */
 export const effectOf = effectIn(tables)

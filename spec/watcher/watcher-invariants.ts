@@ -14,7 +14,7 @@ import { plainMode, type WatchLives } from './watch-lives.js'
 import { type Mode, type Modes, setIn, tableIn, tableNames } from './watch-tables.js'
 import { modeIn, type ConnectionId, type Fired, type Watches } from './watcher-model.js'
 
-/** An invariant of the tables. */
+/** An invariant of a server's watch tables. `alive` holds the connections that are open. */
 export type WatcherInvariant = Invariant<[watches: Watches, alive: ReadonlySet<ConnectionId>]>
 
 /** An invariant of a change and its notifications. */

@@ -47,20 +47,20 @@ import { watchesEffect } from './watch-tables-machine.js'
 export { modeIn, noWatches } from './watch-tables.js'
 export type { ConnectionId, Mode, Watches, WatchTable } from './watch-tables.js'
 
-/** A notification and its connection. */
+/** A notification, together with the connection that receives it. */
 export interface Fired {
   readonly connection: ConnectionId
   readonly event: WatcherEvent
 }
 
-/** The result of a step on watches. */
+/** The result of applying a request or a znode's change to a server's watches. */
 export interface Watched {
   readonly watches: Watches
-  /** In the order they are sent. */
+  /** The resulting notifications, in the order in which they are sent. */
   readonly notifications: readonly Fired[]
   /** An {@link ErrorCode}. */
   readonly err: number
-  /** The rule that decided. */
+  /** The id of the spec's rule that determined this result. */
   readonly rule: string
   /** Whether a notification was withheld because the client lacks READ. It is missing if no {@link MayRead} was passed. */
   readonly hasWithheld?: boolean
@@ -69,7 +69,10 @@ export interface Watched {
 /** Whether a connection may READ the znode that a notification would name (WATCHER-39, WATCHER-67). */
 export type MayRead = (connection: ConnectionId, path: string) => boolean
 
-/** A znode's zxids, which `setWatches` compares; undefined if the node doesn't exist. */
+/**
+ * Looks up the zxids of a znode, which `setWatches` compares with the client's last zxid. Returns undefined if the znode
+ * doesn't exist.
+ */
 export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
 
 /** A read that can set a watch. */
@@ -127,7 +130,7 @@ const reads = {
   getChildren2: 'GET_CHILDREN',
 } as const
 
-/** Sets the watch of a read, by the read's result (WATCHER-20). */
+/** Sets the watch that a read has asked for, if the read's result `err` allows that (WATCHER-20). */
 export const register = (
   watches: Watches,
   connection: ConnectionId,
@@ -176,7 +179,8 @@ export function fire(
   for (const at of withAncestors(path)) {
     const event = { type: changes[type], at: at === path ? 'here' : 'below' } as const
     for (const connection of watchersOf(watches, at)) {
-      // A watch is `skipped` if the client has removed the half that this kind of change would fire. It stays as it is.
+      // A persistent or recursive watch is `skipped`, and stays as it is, if the client has removed the half (data or child)
+      // that this kind of change would fire.
       const { reached, skipped } = splitModes(next, at, connection, { type })
       const withRead = effect(reached, event)
       const { modes, tells } =
@@ -219,7 +223,10 @@ export function checkWatches(
   return checks.find(({ err }) => err === ErrorCode.Ok) ?? checks[0]!
 }
 
-/** Whether `removeWatches` would succeed. */
+/**
+ * Checks only the connection's own watches, by returning the error code that `removeWatches` would return. It removes
+ * nothing.
+ */
 export function checkOwn(
   watches: Watches,
   connection: ConnectionId,
@@ -252,13 +259,15 @@ export function removeWatches(
   const after = applyEvent(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
   const hasRemoved = after.watches !== watches
   if (hasRemoved) return after
-  // No watch of that type was found. For a client of 3.8, half of a persistent or recursive watch counts too.
+  // No watch of that type was found. For a client of 3.8, the data half or child half of a persistent or recursive watch
+  // matches too.
   const halved =
     findsAnyWatch === true && typesOf38.includes(type)
       ? removeHalf(watches, path, connection, type === WatcherType.data ? 'data' : 'child')
       : watches
   if (halved === watches) return refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
-  // Such a half exists, so the request succeeds. Without `removesHalves`, however, the watch stays intact.
+  // A persistent or recursive watch has the requested half, so the request succeeds. Without `removesHalves`, however, the
+  // watch stays intact.
   return removesHalves === true
     ? { ...after, watches: halved, rule: 'WATCHER-54' }
     : unchanged(watches, 'WATCHER-53')
@@ -322,7 +331,10 @@ export function forget(watches: Watches, connection: ConnectionId, effect = effe
   return next
 }
 
-/** A request's effect on watches, by the request's result. Requests without watches have none. */
+/**
+ * Applies any request to the watches, given the request's result `err`. A request that doesn't involve watches leaves them
+ * unchanged.
+ */
 export function watch(
   watches: Watches,
   connection: ConnectionId,

@@ -76,7 +76,7 @@ export class Access {
     return fixed
   }
 
-  /** ACL-51: the ACL without digests, for clients that may not change it. */
+  /** ACL-51: returns the ACL with each digest's password hash replaced by `x`, for clients that lack the ADMIN permission. */
   masked(acl: readonly Acl[]): readonly Acl[] {
     return acl.map((entry) =>
       entry.id.scheme === 'digest'
@@ -87,8 +87,8 @@ export class Access {
 }
 
 /**
- * Removes duplicate entries, keeping the first of each (ACL-40). The key includes the id's length, so that two different
- * pairs of id and scheme can't produce the same key.
+ * Removes duplicate entries, keeping the first of each (ACL-40). Entries are compared by a string key. It includes the id's
+ * length, so that two different pairs of id and scheme can't produce the same key.
  */
 function dropDuplicates(acl: readonly AskedAcl[]): readonly AskedAcl[] {
   if (acl.length === 1) return acl

@@ -17,13 +17,16 @@ export function isInBlock(addressText: string, blockText: string): boolean {
   )
 }
 
-/** A block's key in the index of `grants.ts`. Equal blocks have the same key, and an invalid block has none. */
+/**
+ * Returns a list with the key under which `grants.ts` indexes a CIDR block. Equal blocks have the same key. The list is
+ * empty if the block is invalid.
+ */
 export function listBlockKeys(text: string): string[] {
   const block = parseBlock(text)
   return block === undefined ? [] : [formatBlock(block.address, block.bits)]
 }
 
-/** The keys of all blocks that contain an address. */
+/** Returns the index keys of all CIDR blocks that contain an address, one for each prefix length. */
 export function listAddressKeys(text: string): string[] {
   const address = parseAddress(text)
   if (address === undefined) return []

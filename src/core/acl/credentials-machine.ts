@@ -13,7 +13,7 @@ export interface CredentialsContext {
 
 type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 'PROVED_NOTHING' }
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `CredentialsContext`. The action `add` calls that object's method of the same name.
 export const credentialsMachine = setup(methodsOf<CredentialsContext, CredentialsEvent>()).createMachine({
   id: 'credentials',
   initial: 'addressOnly',

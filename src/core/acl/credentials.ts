@@ -17,12 +17,12 @@ const refused = machine.stateOf('refused')
 const nothing: readonly Id[] = []
 
 export class Credentials implements CredentialsContext {
-  /** The encoded size of the identities. */
+  /** The total size of this connection's identities on the wire, in bytes. */
   bytes: number
   private state = machine.initial
   /**
-   * The identities that were passed to the current call of `take`. The machine's events carry no data, so `add` reads them
-   * here.
+   * The identities that were passed to the current call of `take`. The events of `credentialsMachine` carry no data, so
+   * `add` reads them here.
    */
   private toAdd: readonly Id[] = nothing
   /**
@@ -30,7 +30,10 @@ export class Credentials implements CredentialsContext {
    * has created by that time.
    */
   private cachedIdentities: readonly Id[] | undefined
-  /** All identities, and their keys to find duplicates. Both are created on demand: most connections have only their address. */
+  /**
+   * `list` holds all of the connection's identities, and `keys` their `scheme:id` strings for finding duplicates. Both are
+   * created on demand, because most connections have no identity besides their address.
+   */
   private list: Id[] | undefined
   private keys: Set<string> | undefined
 
@@ -39,7 +42,10 @@ export class Credentials implements CredentialsContext {
     this.bytes = sizeOf(this.cachedIdentities[0]!)
   }
 
-  /** An immutable list, so that a later authentication gives no rights to a request that is already pending. */
+  /**
+   * The connection's identities. The list never changes, so that a later authentication gives no rights to a request that is
+   * already pending.
+   */
   get identities(): readonly Id[] {
     return (this.cachedIdentities ??= this.listGranted())
   }
@@ -63,8 +69,8 @@ export class Credentials implements CredentialsContext {
     const type =
       proved === undefined ? 'PROVED_NOTHING' : this.toAdd.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
     const next = machine.step(this.state, this, { type })
-    // A change of state clears the cache. If the authentication was refused, the cache is filled instead, so that the
-    // connection keeps its previous rights until it is closed.
+    // `cachedIdentities` is cleared when the authentication state changes. If the authentication was refused, the cache is
+    // filled instead, so that the connection keeps its previous rights until it is closed.
     if (next !== this.state) this.cachedIdentities = next === refused ? this.identities : undefined
     this.state = next
     return next !== refused
@@ -84,8 +90,9 @@ export class Credentials implements CredentialsContext {
   }
 
   /**
-   * Copies `list`, leaving out any identity that the machine's current state doesn't allow, so that the machine has the last
-   * word. This copy is forwarded with each write, and is all that the leader learns about the client's identities.
+   * Copies `list`, leaving out any identity that the current state of `credentialsMachine` doesn't allow, such as `super`
+   * outside the state `superUser`. That state therefore decides the client's rights. This copy is forwarded with each write,
+   * and is all that the leader learns about the client's identities.
    */
   private listGranted(): readonly Id[] {
     const list = this.list!
@@ -95,12 +102,15 @@ export class Credentials implements CredentialsContext {
 }
 
 const keyOf = ({ scheme, id }: Id): string => `${scheme}:${id}`
-/** On the wire, each of the two strings has a length of 4 bytes. */
+/** On the wire, the scheme and the id are each preceded by a 4-byte length. */
 const sizeOf = ({ scheme, id }: Id): number => 8 + scheme.length + Buffer.byteLength(id)
 
 let lastAddressIdentity: readonly Id[] = nothing
 
-/** A list with only the address. Consecutive connections from one address share it, which saves memory. */
+/**
+ * Returns an identity list that contains only the `ip` identity. Consecutive connections from one address share the list,
+ * which saves memory.
+ */
 function shareAddress(ip: string): readonly Id[] {
   if (lastAddressIdentity[0]?.id !== ip) lastAddressIdentity = [{ scheme: 'ip', id: ip }]
   return lastAddressIdentity

@@ -10,8 +10,8 @@ import { TextMap } from '../../base/collections/text-map.js'
 import type { Scheme } from './schemes.js'
 
 /**
- * Maps each key to a bit mask of `Perms`. In the index of a client's identities every bit is set, so that `intersect` can
- * take its two maps in either order.
+ * An index of an ACL or of a client's identities. It maps keys, which are derived from the ids, to bit masks of `Perms`. In
+ * the index of a client's identities every bit is set, so that `intersect` can take its two maps in either order.
  */
 type PermsByKey = TextMap<number>
 
@@ -19,8 +19,8 @@ interface IdentityIndex {
   readonly keys: PermsByKey
   readonly hasSuper: boolean
   /**
-   * A number that identifies this index in an ACL's cache. If the cache held a reference instead, the index would stay in
-   * memory after its connection has closed.
+   * A number that identifies this index, so that an `AclIndex` can remember the last client that it checked. If the
+   * `AclIndex` held a reference instead, this index would stay in memory after its connection has closed.
    */
   readonly serial: number
 }
@@ -36,14 +36,18 @@ interface AclIndex {
 }
 
 /**
- * Up to these two limits, comparing all pairs is cheaper than building an index. The first limit applies both to the number
- * of ACL entries and to the number of identities.
+ * Up to these two limits, comparing each ACL entry with each identity is cheaper than building an index. The first limit
+ * applies separately to the number of entries and to the number of identities. The second limits the length of each entry's
+ * id.
  */
 const maxUnindexedEntries = 16
 const maxUnindexedIdLength = 1024
 
 const allPerms = -1
-/** The key of `world:anyone`, which every client's index has. */
+/**
+ * The index key for `world:anyone`. The index of every client's identities contains it, so that such an entry matches
+ * everyone.
+ */
 const anyone = 'world'
 
 export const isSuper = ({ scheme }: Id): boolean => scheme === 'super'
@@ -61,7 +65,10 @@ export class Grants {
     return (this.clients.get(identities) ?? this.indexIdentities(identities)).hasSuper
   }
 
-  /** Whether an entry grants one of the permissions to anyone, or to one of the identities. */
+  /**
+   * Whether some entry of the ACL grants at least one of the permissions in `perms`, either to `world:anyone` or to one of
+   * the identities.
+   */
   hasEntry(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
     if (
       acl.length > maxUnindexedEntries ||
@@ -117,7 +124,7 @@ export class Grants {
   }
 }
 
-/** The permissions of all keys that both maps have. It iterates over the smaller map. */
+/** Returns the union of the permissions of the keys that are in both maps. For speed, it iterates over the smaller map. */
 function intersect(few: PermsByKey, many: PermsByKey): number {
   if (few.size > many.size) return intersect(many, few)
   let granted = 0

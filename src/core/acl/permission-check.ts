@@ -1,8 +1,8 @@
 /**
  * This class implements the guards and actions of `permission-machine.ts`. Each instance serves one decision.
  *
- * The machine tries the `is…` guards, sets the required permission with `need…`, and selects the ACL with `use…`. The request
- * is then permitted if any of the last four guards holds.
+ * The machine tries the `is…` guards, sets the required permission with `need…`, and selects the ACL with `use…`. The
+ * request is then permitted if `aclIsSkipped`, `listIsEmpty`, `clientIsSuper` or `someEntryPermits` holds.
  */
 import { type Acl, type Id, Perms, unknownAcl } from '../../../spec/vocabulary/index.js'
 import type { Grants } from './grants.js'
@@ -68,7 +68,10 @@ export class PermissionCheck {
     return this.request.op === 'setACL'
   }
 
-  /** Tried after `isExists`, so it holds only in releases where `exists` needs no permission. */
+  /**
+   * Whether the request needs no permission. `permissionMachine` tries `isExists` first, so an `exists` only gets here in
+   * releases where it doesn't need READ.
+   */
   needsNone(): boolean {
     return this.request.op === 'exists'
   }

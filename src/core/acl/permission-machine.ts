@@ -11,7 +11,7 @@ import type { PermissionCheck, PermissionEvent } from './permission-check.js'
 
 const rule = 'ACL-50'
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `PermissionCheck`. Each guard or action calls that object's method of the same name.
 export const permissionMachine = setup(methodsOf<PermissionCheck, PermissionEvent>()).createMachine({
   id: 'permission',
   initial: 'request',

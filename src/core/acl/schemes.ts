@@ -1,4 +1,7 @@
-/** The authentication schemes (ACL-11): the form of their ids, and when a client's id matches an ACL's. */
+/**
+ * This file defines the authentication schemes (ACL-11). Each scheme says which ids are valid, and when a client's id
+ * matches the id of an ACL entry.
+ */
 import type { Id } from '../../../spec/vocabulary/index.js'
 import { isBlock, isInBlock, listAddressKeys, listBlockKeys } from './address-blocks.js'
 import { isDistinguishedName } from './distinguished-name.js'
@@ -10,12 +13,15 @@ export interface Scheme {
   /** Whether a client's id matches the id of an ACL entry. */
   matches(clientId: string, aclId: string): boolean
   /**
-   * These return the keys for the index in `grants.ts`. A client's id and an entry's id must share a key if and only if they
-   * match.
+   * `clientKeys` and `entryKeys` return the keys under which `grants.ts` indexes an id. A client's id and an entry's id must
+   * share a key if and only if they match.
    */
   clientKeys(clientId: string): readonly string[]
   entryKeys(aclId: string): readonly string[]
-  /** Whether such an id authenticates a client, so that `auth` includes it. */
+  /**
+   * Whether an id of this scheme counts as an authenticated user. An ACL entry with the scheme `auth` expands to the
+   * client's ids of such schemes.
+   */
   readonly authenticated: boolean
   /** The part of an id that names a user. */
   userOf(id: string): string
@@ -29,14 +35,14 @@ const byEquality: Pick<Scheme, 'matches' | 'clientKeys' | 'entryKeys'> = {
 
 /** The scheme for users with a password. Its ids have the form `user:base64(sha1(user:password))`. */
 const digest: Scheme = {
-  // ACL-42: empty parts at the end don't count.
+  // ACL-42: an id must have the form `user:hash`, but extra colons at its end are allowed.
   isValid: (id) => /^[^:]*:[^:]+:*$/.test(id),
   ...byEquality,
   authenticated: true,
   userOf: (id) => id.split(':')[0] ?? id,
 }
 
-/** An address, or a block of them: `10.0.0.0/8`, `fd00::/8`. */
+/** The scheme for client addresses. An ACL entry's id is an IP address, or a CIDR block such as `10.0.0.0/8` or `fd00::/8`. */
 const ip: Scheme = {
   isValid: isBlock,
   matches: isInBlock,
@@ -60,7 +66,7 @@ const sasl = (anyUser: string | null): Scheme => ({
   userOf: (id) => id,
 })
 
-/** The subject of a certificate (TLS-30). */
+/** The scheme for TLS clients. Its ids are the subject names of their certificates (TLS-30). */
 const x509: Scheme = {
   isValid: isDistinguishedName, // ACL-47
   ...byEquality,
@@ -73,7 +79,10 @@ export interface SchemeOptions {
   readonly x509: boolean
   /** Whether `digest` is disabled. */
   readonly lacksDigest?: boolean
-  /** Offers `sasl`. `anyUser`: the value of `letAnySaslUserDoX`. */
+  /**
+   * If this is set, the server offers `sasl`. `anyUser` is the setting `letAnySaslUserDoX`, an id that matches every SASL
+   * user.
+   */
   readonly sasl?: { readonly anyUser: string | null } | undefined
 }
 
@@ -86,7 +95,7 @@ export function buildSchemes(options: SchemeOptions): ReadonlyMap<string, Scheme
   return schemes
 }
 
-/** SERVICE-38: the result of `whoAmI`: each identity with the part that names a user. */
+/** SERVICE-38: builds the response to `whoAmI`, which lists the scheme and the user name of each of the client's identities. */
 export function describeIdentities(identities: readonly Id[], schemes: ReadonlyMap<string, Scheme>) {
   return identities.map(({ scheme, id }) => ({
     authScheme: scheme,

@@ -56,7 +56,7 @@ export function unexpectedText({ sid, stageName }: LearnerHandler, message: Lear
  * Returns the reason for dropping a learner that has timed out (BROADCAST-62), or undefined if it hasn't. A learner can time
  * out only while the leader expects a message from it (`owesAnswer`), so not while it waits for the leader to gather a
  * quorum.
- * @param now in half ticks, as is `heardAt`
+ * @param now the current time, counted in half ticks like the learner's `heardAt`
  */
 export function silenceText(
   { sid, stage, stageName, owesAnswer, heardAt }: LearnerHandler,
@@ -69,9 +69,10 @@ export function silenceText(
 }
 
 /**
- * Returns the server id that an ACKEPOCH adds to the epoch's quorum, if any (BROADCAST-25). A voter reports the epoch -1 if
- * it had already accepted this epoch, and the zxid -1 if it may have lost its disk. In both cases another leader may have
- * counted the voter, so counting it here could give two leaders the same epoch.
+ * Returns the sid of an ACKEPOCH's sender if it counts toward the quorum that must accept the new epoch, and otherwise
+ * undefined (BROADCAST-25). A voter reports the epoch -1 if it had already accepted this epoch, and the zxid -1 if it may
+ * have lost its disk. In both cases another leader may have counted the voter, so counting it here could give two leaders
+ * the same epoch.
  */
 export function acceptedBy({ learner, message }: On<'ACKEPOCH'>): bigint | undefined {
   return message.currentEpoch === -1 || message.lastZxid === -1n ? undefined : learner.voter

@@ -19,11 +19,14 @@ import { readConfiguration } from './reconfigured.js'
 
 export class Commits {
   readonly proposals: Proposals
-  /** Requests of `sync` that wait until a zxid is committed (BROADCAST-59). */
+  /** The `sync` requests that are not answered yet, each with the zxid that must be committed first (BROADCAST-59). */
   readonly syncs = new Fifo<{ readonly zxid: Zxid; readonly learner: number | undefined }>()
-  /** The last transaction that was applied. */
+  /**
+   * The zxid of the last transaction that was applied, or (epoch, 0) if this leader is established and has committed nothing
+   * yet.
+   */
   lastProcessed: Zxid
-  /** The zxid of the pending reconfiguration: there is one at most. */
+  /** The zxid of the reconfiguration that is proposed but not committed yet, if any. Only one can be pending at a time. */
   pendingReconfiguration: Zxid | undefined
   /**
    * The next leader, which is set once a new configuration ends this server's leadership. This server commits nothing after
@@ -84,14 +87,14 @@ export class Commits {
 
   /**
    * Answers a `sync` once all outstanding proposals are committed.
-   * @param learner its connection; undefined for a client of this server
+   * @param learner the connection id of the learner that forwarded the `sync`; undefined for a client of this server
    */
   sync(learner: number | undefined): void {
     if (this.isIdle) this.answerSync(learner)
     else this.syncs.push({ zxid: this.proposals.lastProposed, learner })
   }
 
-  /** ANSWERS-22: a learner that has left gets no answer. */
+  /** ANSWERS-22: answers a `sync`, unless the learner that forwarded it has disconnected since. */
   private answerSync(learner: number | undefined): void {
     if (learner === undefined) this.emit({ type: 'SYNCED' })
     else if (this.learners.get(learner) !== undefined)
@@ -123,13 +126,14 @@ export class Commits {
   /**
    * RECONFIGURATION-23: activates the configuration of a reconfiguration that is being committed.
    *
-   * `quorums` belongs to the host, so the host switches it, not this class. The order matters:
+   * `options.quorums` belongs to the host (the program that embeds this leader), so the host switches it to the new
+   * configuration. The order matters:
    * 1. `quorums.active` is still the old configuration. It is saved, because proposals that were made while the
    *    reconfiguration was pending need a quorum of both configurations.
    * 2. `canLead` asks the host whether this server can lead the new configuration.
    * 3. ACTIVATED tells the host to switch `quorums`, which zoospec's server does after this step of the leader.
    *
-   * The adapter in `hosted/hosted-leader.ts` already switches in 2, so 1 must come first.
+   * The adapter in `hosted/hosted-leader.ts` already switches `quorums` during step 2, so step 1 must come first.
    */
   private activate(zxid: Zxid, config: string): void {
     const { quorums, sid } = this.options

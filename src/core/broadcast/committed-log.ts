@@ -1,4 +1,7 @@
-/** The newest committed transactions, for learners that lack them (BROADCAST-16). A reload from disk clears and refills it. */
+/**
+ * This class keeps the newest committed transactions in memory, so that a leader can send them to learners that lack them
+ * (BROADCAST-16). It is cleared and refilled when the server reloads its tree from disk.
+ */
 import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -6,7 +9,7 @@ import { formatHex } from '../tree/zxid.js'
 import { weigh } from '../tree/txn-size.js'
 import { Fifo } from '../../base/collections/fifo.js'
 
-/** As Apache's `commitLogCount`. */
+/** How many transactions are kept by default. Apache's `commitLogCount` has the same default. */
 const defaultCommitLogCount = 500
 
 export class CommittedLog {
@@ -16,7 +19,8 @@ export class CommittedLog {
 
   /**
    * @param limit the maximum number of transactions, 1 or more
-   * @param limitBytes their maximum memory. The newest transaction is kept in any case
+   * @param limitBytes the maximum memory of all transactions together. The newest transaction is kept even if it exceeds
+   * this limit
    */
   constructor(
     private readonly limit = defaultCommitLogCount,
@@ -29,7 +33,7 @@ export class CommittedLog {
     return this.transactions.length
   }
 
-  /** Roughly the memory that its transactions take; 0 without a limit in bytes. */
+  /** The approximate memory that this log's transactions use. It is only measured if `limitBytes` is set, and is 0 otherwise. */
   get bytes(): number {
     return this.totalBytes
   }
@@ -63,12 +67,12 @@ export class CommittedLog {
     this.totalBytes = 0
   }
 
-  /** Oldest first. */
+  /** Returns the transactions, oldest first. */
   toArray(): readonly Transaction[] {
     return Array.from({ length: this.length }, (_, index) => this.transactions.at(index)!)
   }
 
-  /** The first and the last zxid; both `lastProcessed` if the log is empty (BROADCAST-31). */
+  /** Returns the first and the last zxid in this log. If the log is empty, both are `lastProcessed` (BROADCAST-31). */
   bounds(lastProcessed: Zxid): { readonly min: Zxid; readonly max: Zxid } {
     return {
       min: this.transactions.peek()?.header.zxid ?? lastProcessed,

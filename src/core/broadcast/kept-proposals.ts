@@ -12,14 +12,14 @@ export class KeptProposals {
   private marked = 0
   private readonly kept = new Fifo<Transaction>()
 
-  /** @param last the last zxid that the learner received, kept or not */
+  /** @param last the last zxid that the learner received, whether or not its proposal is stored here */
   constructor(private last: Zxid) {}
 
   get lastZxid(): Zxid {
     return this.last
   }
 
-  /** The number of proposals at the front that are marked as committed. */
+  /** How many of the stored proposals are marked as committed. The marked proposals are always the oldest ones. */
   get committedCount(): number {
     return this.marked
   }
@@ -58,13 +58,13 @@ export class KeptProposals {
     return this.committedCount === this.kept.length
   }
 
-  /** Removes the oldest. */
+  /** Removes and returns the oldest proposal. */
   take(): Transaction | undefined {
     assert(this.marked === 0, 'BROADCAST-75', 'marked proposals are applied before later ones')
     return this.kept.shift()
   }
 
-  /** Removes the committed ones, oldest first. */
+  /** Removes and returns the proposals that are marked as committed, oldest first. */
   takeCommitted(): readonly Transaction[] {
     const { committedCount } = this
     this.marked = 0

@@ -1,6 +1,6 @@
 /**
- * Reports lagging learners for the log. A learner lags if it has been silent for more than a tick, or has taken more than a
- * tick to log a proposal.
+ * Detects lagging learners, so that the leader can log a message about them. A learner lags if it has been silent for more
+ * than a tick, or has taken more than a tick to log a proposal.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
@@ -8,20 +8,26 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 interface LearnerProgress {
   readonly id: number
   readonly isVoter: boolean
-  /** The half tick of its last message. */
+  /** When the learner's last message arrived, counted in half ticks. */
   readonly heardAt: number
-  /** The last zxid that it reported to be on disk. */
+  /** The last zxid that the learner has reported to be on its disk. */
   readonly logged: Zxid
 }
 
-/** A learner counts as lagging after `lagHalfTicks`, and as caught up once it has kept up for `recoveryHalfTicks`. */
+/**
+ * A learner counts as lagging once it is more than `lagHalfTicks` half ticks behind. It counts as caught up once it has not
+ * lagged for `recoveryHalfTicks` half ticks.
+ */
 const lagHalfTicks = 2
 const recoveryHalfTicks = 10
 
 interface LagState {
   /** The last zxid proposed before the learner was synchronized, which it need not acknowledge. */
   readonly firstSeenZxid: Zxid
-  /** The half tick in which it last lagged; undefined while it doesn't. */
+  /**
+   * When the learner was last seen lagging, counted in half ticks. It is undefined if the learner has caught up or never
+   * lagged.
+   */
   behindAt: number | undefined
 }
 
@@ -33,7 +39,7 @@ export class LagWatch<Learner extends LearnerProgress> {
   /** @param report called once when a learner starts to lag, and once when it has caught up */
   constructor(private readonly report: (learner: Learner, isBehind: boolean) => void) {}
 
-  /** Called every half tick. Forgets learners that are not in the list. */
+  /** Checks each of `learners` for lag, and forgets all other learners. The leader calls this every half tick. */
   halfTick(now: number, lastProposed: Zxid, learners: readonly Learner[]): void {
     this.proposed.push(lastProposed)
     // A voter should have logged everything that was proposed a tick ago.

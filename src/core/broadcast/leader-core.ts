@@ -29,7 +29,7 @@ const machine = compile(leaderMachine)
 const broadcast = machine.stateOf('broadcast')
 const noEffects: readonly LeaderEffect[] = []
 
-/** A leader's learners, counted. */
+/** How many learners of each kind a leader has, and how many `sync` requests are waiting for a commit. */
 export interface Census {
   readonly learners: number
   readonly followers: number
@@ -39,17 +39,20 @@ export interface Census {
   readonly pendingSyncs: number
 }
 
-/** A learner for monitoring. */
+/** Describes one connected learner, for monitoring. */
 export interface ConnectedLearner {
-  /** The learner's connection. */
+  /** The id of the learner's connection. */
   readonly id: number
   readonly sid: bigint
   readonly isFollower: boolean
-  /** Whether it is up to date. */
+  /** Whether the learner has been sent UPTODATE, and so may serve clients. */
   readonly isServing: boolean
-  /** Whether it discards its log when it saves a leader's snapshot. zoospec's learners do, and Apache's don't. */
+  /**
+   * Whether the learner discards its transaction log when it saves a leader's snapshot. zoospec's learners do, and Apache's
+   * don't.
+   */
   readonly dropsLog: boolean
-  /** The last zxid that it reported to be on disk; 0 for an observer. */
+  /** The last zxid that the learner has reported to be on its disk; 0 for an observer. */
   readonly logged: Zxid
 }
 
@@ -60,10 +63,7 @@ export class LeaderCore {
    * outstanding ones are committed (ENSEMBLE-61).
    */
   private retireReason: string | undefined
-  /**
-   * Counts half ticks, the unit of `heardAt`. `passed(now)` advances the count if a half tick has ended, and returns
-   * whether it did.
-   */
+  /** This leader's clock, which counts halves of `tickTime`. All of the leader's timeouts are measured with it. */
   private readonly clock: HalfTicks
   private readonly role: LeaderRole
   private readonly lag: LagWatch<LearnerHandler>
@@ -80,7 +80,7 @@ export class LeaderCore {
     this.lag = new LagWatch(({ sid }, isBehind) => this.role.effects.push({ type: 'LAGGED', sid, isBehind }))
   }
 
-  /** The state's path, such as `discovery.awaitingLearners`. */
+  /** The path of the leader's current state, such as `discovery.awaitingLearners`. */
   get state(): string {
     return machine.stateName(this.stateNumber)
   }
@@ -89,12 +89,12 @@ export class LeaderCore {
     return machine.isFinal(this.stateNumber)
   }
 
-  /** Whether it is in sync with a quorum, and accepts writes. */
+  /** Whether this leader has synchronized a quorum, and accepts writes. */
   get isEstablished(): boolean {
     return this.stateNumber === broadcast
   }
 
-  /** The epoch that it proposes; fixed once a quorum is connected. */
+  /** The new epoch that this leader proposes. It can still rise until a quorum has connected, and is fixed from then on. */
   get epoch(): number {
     return this.role.epoch
   }
@@ -107,13 +107,13 @@ export class LeaderCore {
     return this.role.lastCommitted
   }
 
-  /** This server and its followers that are up to date. */
+  /** The sids of this server and of the followers that have been sent UPTODATE. */
   get upToDate(): ReadonlySet<bigint> {
     const followers = this.role.learners.followers.filter(({ stage }) => stage === stages.uptodate)
     return new Set([this.options.sid, ...followers.map(({ sid }) => sid)])
   }
 
-  /** The numbers of learners by kind, and of requests that wait for a commit. */
+  /** Counts the learners of each kind, and the `sync` requests that are waiting for a commit. */
   get census(): Census {
     const { learners, commits } = this.role
     return {
@@ -140,7 +140,7 @@ export class LeaderCore {
       }))
   }
 
-  /** A server has connected. */
+  /** Reports that a learner has connected. Later calls identify its connection by `id`. */
   connected(id: number): readonly LeaderEffect[] {
     // BROADCAST-65
     if (this.hasLeft) return [{ type: 'CLOSE', to: id, why: 'this server does not lead' }]
@@ -170,7 +170,7 @@ export class LeaderCore {
     if (learner !== undefined) learner.heardAt = this.clock.count
   }
 
-  /** Reports that the snapshot is sent, so later messages can follow. */
+  /** Reports that a learner's snapshot has been sent completely, so that the messages queued for that learner can follow. */
   snapshotSent(id: number): readonly LeaderEffect[] {
     return this.withLearner(id, (learner) => this.transition({ type: 'SNAPSHOT_SENT', learner }))
   }
@@ -184,20 +184,24 @@ export class LeaderCore {
   }
 
   /**
-   * Whether new writes should wait for a slow learner (BROADCAST-69). They should if the learner is alive, and its unsent or
-   * kept bytes exceed `limit`. Without the option `stallTimeout`, writes never wait.
+   * Whether new writes should wait for a slow learner (BROADCAST-69). They should if the learner is alive, and either the
+   * bytes in its send buffer (`unsent`) or the result of `keptBy` exceeds `limit`. Without the option `stallTimeout`, writes
+   * never wait.
    */
   waitsFor(id: number, unsent: number, limit: number): boolean {
     const learner = this.role.learners.get(id)
     return learner !== undefined && Math.max(unsent, learner.keptSize) > limit && this.role.isAwaited(learner)
   }
 
-  /** A learner's kept bytes; 0 after its UPTODATE. */
+  /**
+   * Returns how many bytes were sent or queued for a learner during its synchronization, which it may have to buffer until
+   * UPTODATE. The result is 0 once UPTODATE is sent.
+   */
   keptBy(id: number): number {
     return this.role.learners.get(id)?.keptSize ?? 0
   }
 
-  /** BROADCAST-69: closes the connection of a learner that the host finds too slow. */
+  /** BROADCAST-69: closes the connection of a learner that the caller considers too slow. */
   drop(id: number, why: string): readonly LeaderEffect[] {
     return this.withLearner(id, (learner) => this.role.drop(learner, why))
   }
@@ -217,7 +221,10 @@ export class LeaderCore {
     return this.takeEffects()
   }
 
-  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  /**
+   * Checks the timeouts and pings the learners whenever a half tick has ended. Call it several times per half tick.
+   * @param now milliseconds of a monotonic clock
+   */
   tick(now: number): readonly LeaderEffect[] {
     if (this.hasLeft || !this.clock.passed(now)) return noEffects
     this.role.dropSilent()
@@ -240,8 +247,9 @@ export class LeaderCore {
   }
 
   /**
-   * Removes and returns the effects collected so far. Every handler of an event ends by calling this. A `queries` callback
-   * that has side effects calls it earlier, so that the effects collected so far are executed before its own.
+   * Removes and returns the effects collected so far. Every handler of an event ends by calling this. If a callback in
+   * `queries` has side effects, it calls this method first, so that the earlier effects are executed before those side
+   * effects.
    */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role

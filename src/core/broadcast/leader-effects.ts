@@ -11,13 +11,13 @@ import type { Synchronized } from './hosted/leader-host.js'
 import type { Leaving } from './leaving.js'
 import type { Choice } from './synchronize.js'
 
-/** The learners' messages that the host handles. */
+/** The messages from learners that the leader doesn't handle itself, but passes to the surrounding server. */
 export type Received = Extract<LearnerMessage, { readonly type: 'REQUEST' | 'SYNC' | 'REVALIDATE' | 'PING' }>
 
 /** `to` and `from` are the ids of learners' connections. */
 export type LeaderEffect =
   | { readonly type: 'SEND'; readonly to: number; readonly message: LeaderMessage }
-  /** Send SNAP with `upTo`, then the tree as it is now or later. */
+  /** Send SNAP with the zxid `upTo`, followed by a snapshot of the tree. The snapshot may also contain later transactions. */
   | { readonly type: 'SEND_SNAPSHOT'; readonly to: number; readonly upTo: Zxid }
   // These three are disk writes. They must become durable in order, and the server reports each write when it is durable.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
@@ -27,12 +27,12 @@ export type LeaderEffect =
   // transaction.
   | { readonly type: 'ACTIVATED'; readonly text: string }
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
-  // For clients.
+  // The next three effects concern the serving of clients.
   | { readonly type: 'ESTABLISHED'; readonly epoch: number }
-  /** The oldest `sync` of this server's own clients is answered. */
+  /** Answer the oldest waiting `sync` of this server's own clients. */
   | { readonly type: 'SYNCED' }
   | { readonly type: 'RECEIVED'; readonly from: number; readonly message: Received }
-  // The end of a connection, and of the role.
+  // CLOSE ends one learner's connection. LEFT reports that this server has stopped leading.
   | { readonly type: 'CLOSE'; readonly to: number; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: Leaving }
   // SYNCHRONIZES and LAGGED are only for the log. STEPPED is for traces, and reports a transition of the leader's machine

@@ -1,4 +1,4 @@
-/** The events of a leader's machine. */
+/** The events of the leader's state machine, `leader-machine.ts`. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
@@ -14,7 +14,7 @@ export type LeaderEvent =
   | { readonly type: 'LEAD' }
   | { readonly type: 'ACCEPTED_EPOCH_WRITTEN' }
   | { readonly type: 'CURRENT_EPOCH_WRITTEN' }
-  /** A write that needs a zxid. */
+  /** Propose a write. The leader assigns the next zxid, and calls `build` with it to get the transaction. */
   | { readonly type: 'PROPOSE'; readonly build: (zxid: Zxid) => Transaction }
   /** This server's own log is durable up to a zxid. */
   | { readonly type: 'LOGGED'; readonly zxid: Zxid }

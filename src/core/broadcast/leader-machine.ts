@@ -36,7 +36,7 @@ const passedToHost = { guard: 'serves', actions: 'passToHost' } as const
 const unexpected = { actions: 'refuseMessage', meta: { rule: 'BROADCAST-67' } } as const
 /** Ignores a redundant ACK, such as one for a committed proposal. */
 const knownAck = { guard: 'isKnownAck', meta: { rule: 'BROADCAST-57' } } as const
-/** Gives up when discovery or synchronization has taken more than `initLimit` ticks. */
+/** The leader steps down when discovery or synchronization has taken more than `initLimit` ticks. */
 const phaseOver = {
   guard: 'isPhaseOver',
   target: '#leader.left',
@@ -44,7 +44,7 @@ const phaseOver = {
   meta: { rule: 'BROADCAST-62' },
 } as const
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `LeaderRole`. Each guard or action calls that object's method of the same name.
 export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createMachine({
   id: 'leader',
   context: fromInput,
@@ -138,7 +138,8 @@ export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createM
       initial: 'writingEpoch',
       entry: 'beginPhase',
       states: {
-        // The leader counts itself only once `currentEpoch` is on disk. Followers may acknowledge NEWLEADER before that.
+        // The leader counts itself toward the quorum of synchronized servers only once `currentEpoch` is on disk. Followers
+        // may acknowledge NEWLEADER before that.
         writingEpoch: {
           entry: 'writeCurrentEpoch',
           on: {

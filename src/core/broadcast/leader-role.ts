@@ -26,13 +26,16 @@ import type { Proposals } from './proposals.js'
 import { choose } from './synchronize.js'
 import { VotersSet } from './quorums.js'
 
-/** RECONFIGURATION-35: how long a write waits for a silent voter of the previous configuration. */
+/**
+ * RECONFIGURATION-35: if a write still needs the ACK of a voter of the previous configuration, this is how many ticks that
+ * voter may be silent before the leader steps down.
+ */
 const earlierVoterTicks = 2
 
 export class LeaderRole implements LearnersLeader {
   /** The effects of the current step. */
   effects: LeaderEffect[] = []
-  /** The epoch that it proposes. */
+  /** The new epoch that this leader proposes. */
   epoch = 0
   readonly learners = new Learners()
   readonly commits: Commits
@@ -70,7 +73,7 @@ export class LeaderRole implements LearnersLeader {
     return this.commits.proposals
   }
 
-  // For its learners' connections
+  // The members below implement `LearnersLeader`, the interface through which each `LearnerHandler` uses its leader.
 
   get config(): string | null {
     const { config = null } = this.options
@@ -127,12 +130,15 @@ export class LeaderRole implements LearnersLeader {
     this.connected.add(learner.voter)
   }
 
-  /** Only marks the learner as `informed`. Unlike `addLearner`, it changes neither the epoch nor the quorum. */
+  /**
+   * Records that a learner has identified itself. Unlike `addLearner`, it neither raises the new epoch nor counts the
+   * learner toward a quorum.
+   */
   keepLearner({ learner }: Info): void {
     this.advance(learner, 'INFO')
   }
 
-  /** The epoch is on disk already, so the learner is sent LEADERINFO at once. */
+  /** Registers a learner that connects after the leader has written the new epoch to disk, and sends it LEADERINFO at once. */
   addLateLearner(event: Info): void {
     this.keepLearner(event)
     this.advance(event.learner, 'OFFER')
@@ -159,7 +165,8 @@ export class LeaderRole implements LearnersLeader {
   isAhead(event: On<'ACKEPOCH'>): boolean {
     const { currentEpoch, lastZxid } = event.message
     const { currentEpoch: own, lastZxid: last, quorums } = this.options
-    // RECONFIGURATION-45: a server without an active vote is accepted even if it is ahead, because the leader may need it.
+    // RECONFIGURATION-45: a server without a vote in the active configuration is accepted even if it is ahead, because the
+    // pending configuration may have no quorum without it.
     if (!this.isOffered(event) || quorums.active?.isVoter(event.learner.sid) === false) return false
     return currentEpoch > own || (currentEpoch === own && lastZxid > last)
   }
@@ -172,7 +179,10 @@ export class LeaderRole implements LearnersLeader {
     return this.isOffered(event) && this.accepted.isQuorumWith(acceptedBy(event))
   }
 
-  /** BROADCAST-28; a voter that had accepted the epoch before doesn't count again (BROADCAST-25). */
+  /**
+   * BROADCAST-28: counts an ACKEPOCH toward the quorum that must accept the new epoch, and makes the learner wait for that
+   * quorum. A voter that had already accepted this epoch before is not counted (BROADCAST-25).
+   */
   acceptLearner(event: On<'ACKEPOCH'>): void {
     const { learner, message } = event
     this.accepted.add(acceptedBy(event))
@@ -287,7 +297,10 @@ export class LeaderRole implements LearnersLeader {
         this.advance(learner, 'UPTODATE')
   }
 
-  /** BROADCAST-51: the counter must not overflow into the epoch, or the zxids would be those of the next leader. */
+  /**
+   * BROADCAST-51: whether this epoch has run out of zxids. If a zxid's counter overflowed into its epoch bits, this leader
+   * would use the zxids of the next leader.
+   */
   isCounterUsedUp(): boolean {
     return counterOf(this.proposals.lastProposed) + 1n >= (this.options.counterLimit ?? lastCounter)
   }
@@ -398,7 +411,7 @@ export class LeaderRole implements LearnersLeader {
     this.drop(learner, unexpectedText(learner, message))
   }
 
-  /** BROADCAST-62: drops the learners that owe an answer and are silent. */
+  /** BROADCAST-62: drops each learner from which the leader expects a message, and which has been silent for too long. */
   dropSilent(): void {
     for (const learner of this.learners.all()) {
       const why = silenceText(learner, this.clock.count, this.options)
@@ -407,8 +420,9 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /**
-   * BROADCAST-69: whether a slow learner may exceed the backlog's limit. With `stallTimeout` set, the server delays writes
-   * for such a learner, as long as the learner shows signs of life. `patience` is the option's deprecated name.
+   * BROADCAST-69: whether a slow learner stays connected although its unsent bytes exceed `backlogLimit`. With
+   * `stallTimeout` set, the server delays writes for such a learner, as long as the learner shows signs of life. `patience`
+   * is the deprecated name of `stallTimeout`.
    */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
     const { patience, stallTimeout = patience, tickTime } = this.options
@@ -439,7 +453,7 @@ export class LeaderRole implements LearnersLeader {
     this.effects.push({ type: 'LEFT', leaving })
   }
 
-  /** This server, and the followers that are here and have a vote. */
+  /** The sids of this server and of the connected voters from which it can expect ACKs. */
   get presentVoters(): readonly bigint[] {
     const { learners, options } = this
     return [...learners.acknowledging(options.sid)].filter((sid) => sid === options.sid || this.isVoter(sid))
@@ -499,9 +513,9 @@ export class LeaderRole implements LearnersLeader {
 interface LastState {
   readonly epoch: number
   readonly isEstablished: boolean
-  /** This server, and the followers that are here and have a vote. */
+  /** The sids of this server and of the connected voters from which it can expect ACKs. */
   readonly presentVoters: readonly bigint[]
-  /** The voters that have reached these points. */
+  /** The voters that have sent FOLLOWERINFO, ACKEPOCH, and the ACK of NEWLEADER, respectively. */
   readonly connected: VotersSet
   readonly accepted: VotersSet
   readonly synced: VotersSet

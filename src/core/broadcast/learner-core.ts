@@ -33,10 +33,7 @@ const noEffects: readonly LearnerEffect[] = []
 
 export class LearnerCore {
   private stateNumber = machine.initial
-  /**
-   * Counts half ticks, the unit of `heardAt`. `passed(now)` advances the count if a half tick has ended, and returns
-   * whether it did.
-   */
+  /** This learner's clock, which counts halves of `tickTime`. It measures how long the leader has been silent. */
   private readonly clock: HalfTicks
   private readonly role: LearnerRole
 
@@ -46,7 +43,7 @@ export class LearnerCore {
     this.role = new LearnerRole(options, this.clock, () => this.state, isMovedBy)
   }
 
-  /** The state's path, such as `synchronization.receiving`. */
+  /** The path of the learner's current state, such as `synchronization.receiving`. */
   get state(): string {
     return machine.stateName(this.stateNumber)
   }
@@ -56,7 +53,7 @@ export class LearnerCore {
     return !busyStates.has(this.stateNumber)
   }
 
-  /** Whether clients are served. */
+  /** Whether the learner has received UPTODATE, and serves clients. */
   get isServing(): boolean {
     return this.stateNumber === broadcast
   }
@@ -70,7 +67,7 @@ export class LearnerCore {
     return machine.isFinal(this.stateNumber)
   }
 
-  /** A message has arrived. Call it only while the learner is reading. */
+  /** Handles a message from the leader. Call it only while `isReading` is true. */
   received(message: LeaderMessage): readonly LearnerEffect[] {
     if (!this.isReading) throw new Error(`a learner takes no ${message.type} in ${this.state}`)
     this.progress()
@@ -78,14 +75,17 @@ export class LearnerCore {
   }
 
   /**
-   * Restarts the leader's timeout. Call it when more of a snapshot arrives, or when a message arrives that can't be handled
-   * yet.
+   * Restarts the timeout after which this learner leaves a silent leader. Call it when more of a snapshot arrives, or when a
+   * message arrives that can't be handled yet.
    */
   progress(): void {
     this.role.heardAt = this.clock.count
   }
 
-  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  /**
+   * Checks whether the leader has been silent for too long. Call it several times per half tick.
+   * @param now milliseconds of a monotonic clock
+   */
   tick(now: number): readonly LearnerEffect[] {
     if (this.hasLeft || !this.clock.passed(now)) return noEffects
     // Time spent waiting for this server's disk doesn't count as the leader's silence, but waiting for a snapshot does.
@@ -93,7 +93,10 @@ export class LearnerCore {
     return this.step({ type: 'HALF_TICK' })
   }
 
-  /** Runs the machine, whose actions append to `role.effects`. The last effect, STEPPED, describes the step for traces. */
+  /**
+   * Sends an event to the learner's state machine, and returns the resulting effects. The last one, STEPPED, describes the
+   * transition for traces.
+   */
   step(event: LearnerEvent): readonly LearnerEffect[] {
     const before = this.stateNumber
     if (machine.isFinal(before)) return noEffects

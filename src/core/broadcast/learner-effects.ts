@@ -10,7 +10,7 @@ import type { LearnerLeaving } from './leaving.js'
 
 export type LearnerEffect =
   | { readonly type: 'SEND'; readonly message: LearnerMessage }
-  /** Send a PING with the sessions that were active here since the last one (BROADCAST-59). */
+  /** Send a PING that lists the sessions which were active on this server since its previous PING (BROADCAST-59). */
   | { readonly type: 'ANSWER_PING' }
   // These five are disk writes. They must become durable in order, and the server reports each write when it is durable.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
@@ -20,7 +20,7 @@ export type LearnerEffect =
   | { readonly type: 'WRITE_SNAPSHOT' }
   /** Store a configuration that the leader proposes. This write is synchronous: it ends before the next effect begins. */
   | { readonly type: 'CONFIGURED'; readonly text: string }
-  // The state in memory.
+  // The next four effects change the server's state in memory.
   /**
    * Replace the tree with an empty one, and leave the disk as it is. This learner could not execute an earlier TRUNC, so it
    * has reconnected with the zxid 0, and the leader now sends the whole history as a DIFF.
@@ -32,14 +32,14 @@ export type LearnerEffect =
   | { readonly type: 'ACTIVATED'; readonly text: string }
   /** Apply the transaction to the tree. */
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
-  // For the clients of this server.
+  // The next three effects concern the clients of this server.
   /** UPTODATE has arrived: start serving clients. */
   | { readonly type: 'ESTABLISHED'; readonly epoch: number }
   /** The leader has answered the oldest forwarded `sync`. */
   | { readonly type: 'SYNCED' }
   /** The leader has answered whether the session of a reconnecting client is alive. */
   | { readonly type: 'REVALIDATED'; readonly sessionId: SessionId; readonly isValid: boolean }
-  // The end of the connection, and of the role.
+  // CLOSE ends the connection to the leader. LEFT reports that this server has stopped following or observing.
   | { readonly type: 'CLOSE'; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: LearnerLeaving }
   /** Reports a transition of the learner's machine for traces, with the paths of the states before and after it. */

@@ -1,4 +1,4 @@
-/** The events of a learner's machine. */
+/** The events of the learner's state machine, `learner-machine.ts`. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
 import type { Truncated } from './truncated.js'

@@ -5,11 +5,11 @@
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
 
-/** The actions of the machine. */
+/** The actions that `learnerHandlerMachine` calls. `LearnerHandler` implements them. */
 export interface LearnerHandlerContext {
   /** Sends LEADERINFO. */
   sendEpoch(): void
-  /** Sends DIFF or TRUNC with the transactions, or begins a snapshot. */
+  /** Sends DIFF or TRUNC followed by the transactions that the learner lacks, or begins to send a snapshot. */
   beginSynchronization(): void
   /** Sends the proposals and commits that were queued during a snapshot. */
   sendQueue(): void
@@ -22,7 +22,7 @@ export type LearnerHandlerEvent =
   | { readonly type: 'INFO' }
   /** The leader offers its epoch to the learner. */
   | { readonly type: 'OFFER' }
-  /** The learner has accepted the epoch, and a quorum has not. */
+  /** The learner has accepted the new epoch, but must wait until a quorum has accepted it. */
   | { readonly type: 'WAIT' }
   /** The learner gets the transactions that it lacks. */
   | { readonly type: 'SYNCHRONIZE' }
@@ -33,7 +33,7 @@ export type LearnerHandlerEvent =
   /** The leader is established, and tells the learner so with UPTODATE. */
   | { readonly type: 'UPTODATE' }
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `LearnerHandlerContext`. Each action calls that object's method of the same name.
 export const learnerHandlerMachine = setup(
   methodsOf<LearnerHandlerContext, LearnerHandlerEvent>(),
 ).createMachine({
@@ -80,7 +80,7 @@ export const learnerHandlerMachine = setup(
     acked: {
       on: { UPTODATE: { target: 'uptodate', actions: 'sendUptodate', meta: { rule: 'BROADCAST-39' } } },
     },
-    // The learner serves, and acknowledges proposals (BROADCAST-54).
+    // The learner serves clients. If it is a follower, it also acknowledges proposals (BROADCAST-54).
     uptodate: {},
   },
 })

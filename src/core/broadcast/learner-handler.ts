@@ -16,16 +16,16 @@ import {
 } from './learner-handler-machine.js'
 import type { LogChoice } from './synchronize.js'
 
-/** The protocol's version (BROADCAST-20): Zab 1.0. */
+/** The protocol version that leaders and learners announce to each other, which stands for Zab 1.0 (BROADCAST-20). */
 export const protocolVersion = 0x10000
 
-/** The leader's interface for a learner's connection. */
+/** The part of the leader that a `LearnerHandler` uses. */
 export interface LearnersLeader {
   readonly epoch: number
   /** The text of the ensemble's configuration, for NEWLEADER. */
   readonly config: string | null
   send(id: number, message: LeaderMessage): void
-  /** Bytes of a transaction on the wire, roughly. */
+  /** Returns the approximate size of a transaction on the wire, in bytes. */
   sizeOf(transaction: Transaction): number
   /** Whether a server is a participant. */
   isVoter(sid: bigint): boolean
@@ -39,7 +39,7 @@ export interface LearnersLeader {
 }
 
 const machine = compile(learnerHandlerMachine)
-/** The machine's states as the numbers that {@link LearnerHandler.stage} has. */
+/** The possible values of {@link LearnerHandler.stage}. Each is the number of a state of `learnerHandlerMachine`. */
 export const stages = {
   connected: machine.stateOf('connected'),
   informed: machine.stateOf('informed'),
@@ -64,15 +64,21 @@ export class LearnerHandler implements LearnerHandlerContext {
   isFollower = false
   /** The learner's last zxid, from ACKEPOCH. */
   lastZxid: Zxid = 0n
-  /** The last proposal that it acknowledged on this connection (BROADCAST-61). */
+  /** The zxid of the last proposal that the learner has acknowledged on this connection (BROADCAST-61). */
   acknowledged: Zxid = 0n
-  /** The zxid of its last ACK, for monitoring. Unlike `acknowledged`, it includes ACKs that arrive after the commit. */
+  /**
+   * The zxid of the learner's last ACK, for monitoring. Unlike `acknowledged`, it also covers ACKs of proposals that were
+   * already committed.
+   */
   logged: Zxid = 0n
   /** Whether a snapshot is being sent. Proposals and commits are queued meanwhile. */
   isReceivingSnapshot = false
-  /** BROADCAST-36: NEWLEADER is sent, and proposals and commits are queued until UPTODATE. */
+  /**
+   * BROADCAST-36: whether proposals and commits are being queued because this learner was sent NEWLEADER, and must get
+   * UPTODATE first.
+   */
   private isHeldUntilUptodate = false
-  /** The half tick of its last message or change of state. */
+  /** When the learner last sent a message or entered a new stage, counted in half ticks. */
   heardAt = 0
   /**
    * The number of bytes that were sent to synchronize this learner. A leader drops a learner that has too many unsent bytes,
@@ -96,7 +102,7 @@ export class LearnerHandler implements LearnerHandlerContext {
     private readonly leader: LearnersLeader,
   ) {}
 
-  /** -1 until the learner has identified itself. */
+  /** The learner's server id, or -1 until the learner has identified itself. */
   get sid(): bigint {
     return this.info?.sid ?? -1n
   }
@@ -114,7 +120,7 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.isVoter || this.leader.gainsVote(this.sid) ? this.sid : undefined
   }
 
-  /** Whether the next message must come from the learner. */
+  /** Whether the leader expects a message from the learner. It doesn't while the learner is waiting for the leader. */
   get owesAnswer(): boolean {
     return (
       this.stage === stages.connected ||
@@ -129,7 +135,7 @@ export class LearnerHandler implements LearnerHandlerContext {
     return machine.stateName(this.stage)
   }
 
-  /** Whether it gets proposals and commits: during its synchronization and afterwards. */
+  /** Whether new proposals and commits are forwarded to the learner, which is the case from the start of its synchronization. */
   get isForwarded(): boolean {
     return (
       this.stage === stages.synchronizing ||
@@ -140,7 +146,7 @@ export class LearnerHandler implements LearnerHandlerContext {
   }
 
   /**
-   * Advances the machine.
+   * Moves the learner to its next stage, by sending an event to `learnerHandlerMachine`.
    * @throws Error if the stage has no transition for the event, which is a bug of the leader
    */
   step(event: LearnerHandlerEvent): void {
@@ -150,7 +156,7 @@ export class LearnerHandler implements LearnerHandlerContext {
       throw new Error(`a learner that is ${machine.stateName(before)} takes no ${event.type}`)
   }
 
-  /** Whether proposals and commits have to wait. */
+  /** Whether proposals and commits for this learner are currently queued instead of being sent. */
   get isQueueing(): boolean {
     return this.isReceivingSnapshot || this.isHeldUntilUptodate
   }
@@ -183,14 +189,17 @@ export class LearnerHandler implements LearnerHandlerContext {
     }
   }
 
-  /** BROADCAST-36: a proposal that is not committed. */
+  /**
+   * BROADCAST-36: sends an uncommitted proposal to a learner that is being synchronized. For an Apache learner, it is queued
+   * instead.
+   */
   sendOutstanding(transaction: Transaction): void {
     const message: LeaderMessage = { type: 'PROPOSAL', transaction }
     if (this.waitsForUptodate) this.enqueue(message)
     else this.sendLacking(message)
   }
 
-  // The actions of the machine, which `step` calls back.
+  // The methods below are the actions of `learnerHandlerMachine`, which calls them during `step`.
 
   sendEpoch(): void {
     this.leader.send(this.id, { type: 'LEADERINFO', epoch: this.leader.epoch, protocolVersion })
@@ -233,8 +242,8 @@ export class LearnerHandler implements LearnerHandlerContext {
   }
 
   /**
-   * Whether uncommitted proposals are held back until UPTODATE. Apache's learners mishandle them before that (ZOOKEEPER-4394).
-   * Only zoospec's learners announce `dropsLog`, so that flag tells the two apart.
+   * Whether uncommitted proposals are held back until UPTODATE. Apache's learners mishandle them before that
+   * (ZOOKEEPER-4394). Only zoospec's learners announce `dropsLog`, so a learner without that flag is treated as Apache's.
    */
   private get waitsForUptodate(): boolean {
     return this.info?.dropsLog !== true

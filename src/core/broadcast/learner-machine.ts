@@ -77,8 +77,8 @@ const keptInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-// The transition that treats LEADERINFO as unexpected is separated from the rest, because discovery expects that packet and
-// has its own transitions for it. Only the state `elected` uses the separated transition.
+// `leaving` builds a transition that ends the role on an unexpected LEADERINFO. It is split off as `earlyLeaderInfo`,
+// because the state `discovery` expects that packet. Only the state `elected` uses `earlyLeaderInfo`.
 const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
   'leaveKept',
   'BROADCAST-60',
@@ -87,7 +87,7 @@ const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
 const inSynchronization = leaving('leaveFromDisk', 'BROADCAST-64', 'isSilentForInitLimit')
 const inBroadcast = leaving('leaveWithLog', 'BROADCAST-63', 'isSilentForSyncLimit')
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `LearnerRole`. Each guard or action calls that object's method of the same name.
 export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).createMachine({
   id: 'learner',
   context: fromInput,
@@ -206,7 +206,7 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
             INFORMANDACTIVATE: received.INFORM,
             NEWLEADER: [
               {
-                // After SNAP, TRUNC or starting over, the new history is only in memory.
+                // After SNAP or TRUNC, or if the learner has reconnected as an empty server, its new history is only in memory.
                 guard: 'needsSnapshot',
                 target: 'savingSnapshot',
                 actions: 'keepConfiguration',
@@ -220,7 +220,8 @@ export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).crea
                 meta: { rule: 'BROADCAST-46' },
               },
               {
-                // Nothing has to be saved first. A NEWLEADER of another epoch fails all three guards, and ends the role.
+                // The learner has no transactions to save before it writes the epoch. A NEWLEADER of another epoch fails
+                // this guard and the two above, and so ends the role.
                 guard: 'isOfEpoch',
                 target: 'writingEpoch',
                 actions: 'keepConfiguration',

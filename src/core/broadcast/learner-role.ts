@@ -38,7 +38,7 @@ export class LearnerRole {
   effects: LearnerEffect[] = []
   /** The leader's epoch; 0 before LEADERINFO. */
   epoch = 0
-  /** All zxids of this leader are below this one. */
+  /** The first zxid of the epoch after the leader's. Every zxid that the leader sends must be smaller. */
   private nextEpochStart: Zxid = 0n
   /** The last half tick in which a message came from the leader, or in which this server was busy with its own disk. */
   heardAt = 0
@@ -51,11 +51,17 @@ export class LearnerRole {
    */
   private isDiff = false
   private readonly isObserver: boolean
-  /** Whether this learner connected as an empty server. If `hasTruncateFailed` is set, the next connection will do so. */
+  /**
+   * Whether this learner reports itself to its leader as an empty server, because an earlier TRUNC failed. The next field,
+   * `hasTruncateFailed`, records a failure on this connection, after which the learner reconnects as an empty server.
+   */
   private isStartingOver: boolean
   private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
-  /** The zxid of SNAP. Transactions up to this zxid are repeats, and are ignored. It is undefined when no repeats can arrive. */
+  /**
+   * The zxid that the leader sent with SNAP. The snapshot already contains all transactions up to this zxid, so they are
+   * ignored if the leader sends them again. It is undefined when no such duplicates can arrive.
+   */
   private snapshotZxid: Zxid | undefined
   /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
@@ -64,7 +70,7 @@ export class LearnerRole {
   constructor(
     private readonly options: LearnerOptions,
     private readonly clock: HalfTicks,
-    /** The state's path, for messages to people. */
+    /** Returns the path of the learner's current state, for log messages. */
     private readonly stateName: () => string,
     private readonly wouldMove: IsMovedBy,
   ) {
@@ -77,7 +83,8 @@ export class LearnerRole {
   // Discovery
 
   /**
-   * BROADCAST-20. `dropsLog` tells a zoospec leader that this learner discards its log when it saves the leader's snapshot.
+   * BROADCAST-20: sends the learner's first packet. `dropsLog` tells a zoospec leader that this learner discards its log
+   * when it saves the leader's snapshot.
    */
   sendInfo(): void {
     const { sid, acceptedEpoch, configVersion = 0n } = this.options
@@ -105,12 +112,12 @@ export class LearnerRole {
   }
 
   ackEpoch(): void {
-    // BROADCAST-41: a leader refuses a learner that is ahead of it, comparing `currentEpoch` first and then the last zxid.
-    // A learner that starts over reports the zxid 0, which would defeat that check:
+    // BROADCAST-41: a leader refuses a learner that is ahead of it, comparing `currentEpoch` first and then the last zxid. A
+    // learner that reconnects as an empty server ("starts over") reports the zxid 0, which would defeat that check:
     // 1. This server has the committed write (5, 9). The leader's history ends at (5, 8). Both have `currentEpoch` 5.
     // 2. This server reports epoch 5 and zxid 0, so it seems to be behind.
     // 3. The leader counts it in its quorum, and the write is lost.
-    // So this server claims epoch 6. Only a leader with a `currentEpoch` above 5 counts it then.
+    // So this server reports its `currentEpoch` plus one, here 6. Then only a leader with a `currentEpoch` above 5 counts it.
     const { currentEpoch, lastZxid } = this.options
     const hidesWrites = this.isStartingOver && epochOf(lastZxid) >= currentEpoch
     this.send({
@@ -120,7 +127,10 @@ export class LearnerRole {
     })
   }
 
-  /** The epoch -1 tells the leader not to count this learner, which may have accepted the same epoch from another leader. */
+  /**
+   * Answers LEADERINFO for an epoch that this learner had already accepted. The epoch -1 tells the leader not to count this
+   * learner, which may have accepted the same epoch from another leader.
+   */
   ackEpochAgain(): void {
     this.send({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: this.lastZxid })
   }
@@ -137,8 +147,8 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-41: a learner that starts over applies the DIFF to an empty tree. `isDiff` stays false, so that the result will
-   * be saved as a snapshot.
+   * BROADCAST-41: a learner that has reconnected as an empty server, because it couldn't execute a TRUNC, applies the DIFF
+   * to an empty tree. `isDiff` stays false, so that the result will be saved as a snapshot.
    */
   beginEmpty(): void {
     this.options.committedLog.clear()
@@ -228,7 +238,7 @@ export class LearnerRole {
     this.kept.markCommitted()
   }
 
-  /** Commits the oldest proposal that is kept. */
+  /** Commits the oldest proposal that the learner has received but not yet applied. */
   commitOldest(): void {
     const transaction = this.kept.take()
     assert(transaction !== undefined, 'BROADCAST-55', 'a commit follows its proposal')
@@ -305,7 +315,7 @@ export class LearnerRole {
 
   /**
    * Whether UPTODATE activates a configuration in which this server has another role, or its leader is no longer a voter. If
-   * it activates several, the newest one counts.
+   * UPTODATE activates several configurations, only the newest is checked.
    */
   isMisplaced(): boolean {
     const later = this.kept.list(this.kept.committedCount)
@@ -316,14 +326,15 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-49: at UPTODATE, logs the kept proposals and applies the committed ones. An observer logs only the committed
-   * ones.
+   * BROADCAST-49: at UPTODATE, logs the proposals that were buffered during synchronization, and applies the committed ones.
+   * An observer logs only the committed ones.
    */
   takeKept(): void {
     // BROADCAST-103: a reconfiguration that was proposed since NEWLEADER stays pending.
     if (this.config !== '') this.effects.push({ type: 'ACTIVATED', text: this.config })
     const committed = this.kept.takeCommitted()
-    // RECONFIGURATION-22: each committed configuration is active before the next one is stored.
+    // RECONFIGURATION-22: if there are several committed reconfigurations, each is activated before the next is stored as
+    // pending.
     for (const transaction of committed) {
       this.log(transaction)
       this.activateFrom(transaction)
@@ -408,7 +419,10 @@ export class LearnerRole {
 
   // Leaving
 
-  /** BROADCAST-60. The clock counts half ticks. */
+  /**
+   * BROADCAST-60: whether the leader has been silent for more than `initLimit` ticks. The limit is doubled because the clock
+   * counts half ticks.
+   */
   isSilentForInitLimit(): boolean {
     return this.clock.count - this.heardAt > 2 * this.options.initLimit
   }
@@ -433,7 +447,7 @@ export class LearnerRole {
     if (event.type !== 'CLOSED') this.effects.push({ type: 'CLOSE', why: this.whyLeft })
   }
 
-  /** Leaves during discovery, which has not changed the tree. */
+  /** Ends the role during discovery. That phase doesn't change the tree, so the tree in memory stays as it is. */
   leaveKept(): void {
     this.leave('kept')
   }
@@ -455,7 +469,10 @@ export class LearnerRole {
     this.leave('withLog')
   }
 
-  /** Leaves because of a reconfiguration. The data is treated as in `leaveWithLog`. */
+  /**
+   * Ends the role because a reconfiguration gives this server another leader or role. As in `leaveWithLog`, the entire log
+   * is applied.
+   */
   moveOn(event: Activation | On<'UPTODATE'>): void {
     this.whyLeft = 'the new configuration gives this server another leader or role'
     this.effects.push({ type: 'CLOSE', why: this.whyLeft })
@@ -470,7 +487,7 @@ export class LearnerRole {
     })
   }
 
-  /** The learner's last zxid, or an empty server's if the learner starts over (BROADCAST-41). */
+  /** The learner's last zxid, or 0 if it has reconnected as an empty server after a failed TRUNC (BROADCAST-41). */
   private get lastZxid(): Zxid {
     return this.isStartingOver ? 0n : this.options.lastZxid
   }
@@ -479,10 +496,11 @@ export class LearnerRole {
     this.effects.push({ type: 'SEND', message })
   }
 
-  /** An observer acknowledges nothing. */
+  /** Appends a transaction to the log. A follower acknowledges it once it is durable, but an observer sends no ACK. */
   private log(transaction: Transaction): void {
     const config = readConfiguration(transaction)
-    // RECONFIGURATION-22: store the configuration before the ACK may commit it, because the next election needs its quorum.
+    // RECONFIGURATION-22: a proposed configuration is stored before its ACK is sent. That ACK may commit the configuration,
+    // and the next election then needs a quorum of it.
     if (config !== undefined && !this.isObserver) this.effects.push({ type: 'CONFIGURED', text: config })
     if (!this.isObserver) this.acks.expect(transaction.header.zxid)
     this.effects.push({ type: 'APPEND', transaction })
@@ -551,7 +569,7 @@ export class Acknowledgements {
 
   constructor(private readonly send: (message: LearnerMessage) => void) {}
 
-  /** A proposal is on its way to the log. */
+  /** Registers a proposal that is being written to the log, so that `logged` acknowledges it later. */
   expect(zxid: Zxid): void {
     assertLater(zxid, this.last, 'BROADCAST-52', 'proposals are acknowledged in order')
     this.last = zxid
@@ -559,7 +577,7 @@ export class Acknowledgements {
     if (counterOf(zxid) !== 0n) this.waiting.push(zxid)
   }
 
-  /** The log is durable up to a zxid: each proposal so far is acknowledged, in order. */
+  /** Call this when the log is on disk up to the zxid `durable`. It acknowledges the waiting proposals up to that zxid, in order. */
   logged(durable: Zxid): void {
     for (let zxid = this.waiting.peek(); zxid !== undefined && zxid <= durable; zxid = this.waiting.peek()) {
       this.waiting.shift()
@@ -567,7 +585,7 @@ export class Acknowledgements {
     }
   }
 
-  /** `currentEpoch`, and the data that it refers to, is on disk. */
+  /** Sends the ACK with the zxid (epoch, 0). Call it only once `currentEpoch` and the synchronized history are on disk. */
   epochWritten(epoch: number): void {
     this.send({ type: 'ACK', zxid: makeZxid(epoch, 0n) })
   }

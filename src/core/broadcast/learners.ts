@@ -22,12 +22,12 @@ export class Learners {
     return this.byId.get(id)
   }
 
-  /** In the order of their connections. */
+  /** Returns all learners, in the order in which they connected. */
   all(): readonly LearnerHandler[] {
     return [...this.byId.values()]
   }
 
-  /** Another connection of the same server. */
+  /** Finds an earlier connection from the same server as the given learner, if there is one. */
   earlier({ id, sid }: LearnerHandler): LearnerHandler | undefined {
     return sid === anonymousObserverSid
       ? undefined
@@ -49,7 +49,7 @@ export class Learners {
     return new Set([leader, ...able.map(({ sid }) => sid)])
   }
 
-  /** To be called after a learner begins its synchronization. */
+  /** Rebuilds the lists `followers` and `observers`. Call it after a learner begins its synchronization. */
   updateLists(): void {
     const forwarded = this.all().filter(({ isForwarded }) => isForwarded)
     this.followers = forwarded.filter(({ isFollower }) => isFollower)

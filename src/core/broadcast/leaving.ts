@@ -4,14 +4,17 @@
  */
 
 /**
- * What the host must do with the tree in memory. With `kept`, it does nothing. With `fromDisk`, it reloads the tree, which
+ * What the server must do with the tree in memory. With `kept`, it does nothing. With `fromDisk`, it reloads the tree, which
  * may contain transactions that are not on disk (BROADCAST-64). With `withLog`, it flushes its log and applies all logged
  * transactions, or reloads the tree if it has already applied more than the log contains (BROADCAST-63). Transactions that
  * could not be written are lost (BROADCAST-66).
  */
 export type DatabaseAfter = 'kept' | 'fromDisk' | 'withLog'
 
-/** Disk writes may still be in progress. The server waits for them before its next role. */
+/**
+ * Describes how a leader's or learner's role has ended. Disk writes may still be in progress, and the server must wait for
+ * them before it takes its next role.
+ */
 export interface Leaving {
   readonly why: string
   readonly database: DatabaseAfter

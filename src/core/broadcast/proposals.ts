@@ -15,7 +15,7 @@ import type { Quorums } from './quorums.js'
 import { formatHex, assertLater } from '../tree/zxid.js'
 
 export class Proposals {
-  /** The last proposed and the last committed zxid; (epoch, 0) before the first. */
+  /** The last proposed zxid. Both this field and `lastCommitted` are (epoch, 0) when the epoch begins. */
   lastProposed: Zxid = 0n
   lastCommitted: Zxid = 0n
   private readonly outstanding = new Fifo<Transaction>()
@@ -53,7 +53,10 @@ export class Proposals {
     if (zxid > this.logged) this.logged = zxid
   }
 
-  /** Requires the outgoing configuration's quorum too, for all proposals so far. */
+  /**
+   * Makes every proposal so far need a quorum of the given outgoing configuration, in addition to a quorum of the current
+   * one.
+   */
   alsoNeed(quorums: Quorums): void {
     this.earlier = { quorums, upTo: this.lastProposed }
   }

@@ -1,20 +1,26 @@
-/** Which servers vote, and which sets of them are quorums (QUORUM-10 to 30). Both can change while a leader leads. */
+/**
+ * These types tell a leader which servers vote, and which sets of them are quorums (QUORUM-10 to 30). A reconfiguration can
+ * change both while the leader leads.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
 export interface Quorums {
   /** Whether a server is a participant. */
   isVoter(sid: bigint): boolean
   /**
-   * Whether a set contains a quorum. The set is only valid during the call.
+   * Whether a set contains a quorum. An implementation must not keep the set, which is only valid during the call.
    * @param zxid the proposal that the set has acknowledged. A pending configuration applies only to its own proposal and to
    * later ones (RECONFIGURATION-21)
    */
   isQuorum(sids: ReadonlySet<bigint>, zxid?: Zxid): boolean
-  /** The quorums of the active configuration alone, while another one is pending. */
+  /** While a configuration is pending, this holds the quorums of the active configuration, ignoring the pending one. */
   readonly active?: Quorums | undefined
 }
 
-/** A set of voters that have reached a point of the protocol. A voter stays in it when its connection closes. */
+/**
+ * A set of voters that have completed one step of joining the leader, such as accepting its epoch. A voter stays in it when
+ * its connection closes.
+ */
 export class VotersSet {
   private readonly sids = new Set<bigint>()
 
@@ -30,7 +36,7 @@ export class VotersSet {
     return this.quorums.isQuorum(sid === undefined ? this.sids : new Set(this.sids).add(sid))
   }
 
-  /** For the log: `1, 2`, or `nobody`. */
+  /** Lists the sids for a log message, as in `1, 2`, or returns `nobody` if the set is empty. */
   toString(): string {
     return [...this.sids].join(', ') || 'nobody'
   }

@@ -23,7 +23,7 @@ export interface OlderLog {
 interface LeaderHistory {
   readonly lastProcessed: Zxid
   readonly committedLog: CommittedLog
-  /** Every learner is sent a snapshot. */
+  /** Whether every learner is sent a snapshot, even if DIFF or TRUNC would be enough. */
   readonly forceSnapSync: boolean
   readonly host: OlderLog & { fitsPacket?(transaction: Transaction): boolean }
 }
@@ -63,7 +63,8 @@ function chooseByZxid(leader: LeaderHistory, peerZxid: Zxid): Choice {
     return { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
   const log = committedLog.toArray()
   if (peerZxid >= min && peerZxid <= max) return fromLog(log, peerZxid, max) ?? snap // BROADCAST-33
-  // BROADCAST-34: if the learner is behind `min`, memory may lack transactions that it needs, so read the log on disk too.
+  // BROADCAST-34: if the learner's zxid is older than the oldest transaction in memory (`min`), memory may lack some that it
+  // needs, so read the log on disk too.
   return (peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap
 }
 
@@ -100,8 +101,9 @@ function fromLog(log: readonly Transaction[], peerZxid: Zxid, max: Zxid): Choice
   if (before === peerZxid || counterOf(peerZxid) === 0n)
     return { type: 'DIFF', zxid: max, transactions, upTo }
   const next = transactions[0]?.header.zxid
-  // If the epochs differ, the learner may never have had the transaction `before`. Its history would then still differ from
-  // the leader's after TRUNC.
+  // TRUNC would cut the learner's log back to `before`. If the leader's next transaction is of another epoch than the
+  // learner's last zxid, the learner may never have had `before`. Its history would then still differ from the leader's
+  // after TRUNC.
   if (before === undefined || next === undefined || epochOf(next) !== epochOf(peerZxid)) return undefined
   return { type: 'TRUNC', zxid: before, transactions, upTo }
 }

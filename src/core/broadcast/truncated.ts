@@ -1,9 +1,9 @@
 /** The result of truncating a learner's log (BROADCAST-41). */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
-/** Truncation fails if a snapshot has transactions after the zxid, because a snapshot can't be cut. */
+/** Truncation fails if the learner's snapshot contains transactions after the zxid of TRUNC, because a snapshot can't be cut. */
 export type Truncated =
-  /** The last zxid that the disk has now. */
+  /** The log was truncated, and `lastZxid` is the last zxid that remains on disk. */
   | { readonly isTruncated: true; readonly lastZxid: Zxid }
-  /** A snapshot is later than the zxid: nothing was changed. */
+  /** The learner's snapshot is newer than the zxid of TRUNC, so nothing on disk was changed. */
   | { readonly isTruncated: false }

@@ -42,19 +42,19 @@ export type KnownPeers = ReadonlyMap<bigint, readonly PeerAddress[]>
 
 interface ConnectionsOptions {
   readonly sid: bigint
-  /** This server's election addresses, for the others. */
+  /** This server's election addresses, which it announces to other servers in its initial message. */
   readonly addresses: readonly HostPort[]
   /** The other servers. */
   readonly peers: KnownPeers
   readonly network: PeerNetwork
-  /** Milliseconds that connecting may take. */
+  /** The timeout for opening a connection to another server, in milliseconds. */
   readonly connectTimeout: number
   /** Milliseconds in which a connecting server must identify itself. */
   readonly introductionTimeout: number
   readonly logger: Logger
-  /** A notification has arrived. */
+  /** Called for each notification that arrives from another server. */
   readonly heard: (from: bigint, notification: Notification) => void
-  /** No connection can be made to a server that has a notification waiting. */
+  /** Called when an attempt to connect to another server's election port has failed. */
   readonly unreachable: (sid: bigint) => void
 }
 
@@ -73,7 +73,7 @@ export class ElectionConnections {
   private initialMessage: Buffer
   private known: KnownPeers
 
-  /** @throws RangeError if its addresses don't fit into the initial message */
+  /** @throws RangeError if this server's addresses don't fit into the initial message */
   constructor(private readonly options: ConnectionsOptions) {
     this.initialMessage = initialMessageBytes(options)
     this.known = options.peers
@@ -96,7 +96,10 @@ export class ElectionConnections {
     await Promise.all(ports.map((port) => port.close()))
   }
 
-  /** This server has moved to other addresses. */
+  /**
+   * Call this when this server's election addresses have changed. Connections that it opens from now on announce the new
+   * ones.
+   */
   announce(addresses: readonly HostPort[]): void {
     this.initialMessage = initialMessageBytes({ ...this.options, addresses })
     this.connectAll()
@@ -133,7 +136,10 @@ export class ElectionConnections {
     if (peer.link === undefined) this.dial(to)
   }
 
-  /** BROADCAST-87: forgets the last notifications because they are out of date, so that a new connection doesn't repeat them. */
+  /**
+   * BROADCAST-87: forgets the last notification to each server, so that a new connection doesn't repeat one that is out of
+   * date.
+   */
   retract(): void {
     for (const peer of this.peers.values()) peer.retract()
   }
@@ -150,7 +156,8 @@ export class ElectionConnections {
   }
 
   /**
-   * Makes overdue reconnections, and closes unused connections after a timeout (ELECTION-79).
+   * Reconnects to each server that was expected to reconnect by itself but hasn't. It also closes each connection that
+   * carries no votes, once `introductionTimeout` has passed (ELECTION-79).
    * @param now milliseconds of a monotonic clock
    */
   tick(now: number): void {
@@ -197,7 +204,7 @@ export class ElectionConnections {
   private async connect(to: bigint, peer: ElectionPeer): Promise<void> {
     const { sid, network, connectTimeout } = this.options
     const { announced } = peer
-    // An unknown server that has announced no address.
+    // There is no address to connect to, because the server is not in the configuration and has announced none.
     if (announced.length === 0 && !this.known.has(to)) return this.forgetUnknown(to, peer)
     const attempt = (peer.attempt ??= { count: 0 })
     attempt.count++
@@ -208,7 +215,7 @@ export class ElectionConnections {
       const link = await reachPeer(network, addresses, connectTimeout, listen)
       if (isStale()) return link.close()
       link.send(this.initialMessage)
-      // ELECTION-70: the larger sid connects back after it has read the initial message.
+      // ELECTION-70: if the peer has the larger sid, it reads the initial message and then opens a connection of its own.
       if (sid < to) this.endAfterInitialMessage(link)
       else peer.use(link)
       this.connectSucceeded(to, peer)
@@ -236,7 +243,10 @@ export class ElectionConnections {
     peer.isLost = false
   }
 
-  /** The other side closes the connection once it has read the initial message. */
+  /**
+   * Stops sending on a connection that was opened only to make the peer connect back. The peer closes it after reading the
+   * initial message.
+   */
   private endAfterInitialMessage(link: Link): void {
     this.unused.add(link)
     link.end()
@@ -248,7 +258,10 @@ export class ElectionConnections {
     return this.listenTo(link, undefined, /* isAccepted */ true)
   }
 
-  /** Receives the messages of a connection. `known`: the other server, if it is known. */
+  /**
+   * Returns the listener that handles a connection's incoming messages.
+   * @param known the other server's sid; undefined on an accepted connection, whose initial message will supply the sid
+   */
   private listenTo(link: Link, known: bigint | undefined, isAccepted: boolean): LinkListener {
     let from = known
     let isNew = isAccepted
@@ -385,7 +398,7 @@ export class ElectionConnections {
   }
 }
 
-/** ELECTION-72: a message with its length before it. */
+/** ELECTION-72: prefixes a message with its length in 4 bytes. */
 function framed(bytes: Buffer): Buffer {
   const head = Buffer.alloc(4)
   head.writeInt32BE(bytes.length)
@@ -397,7 +410,7 @@ interface PeerAddresses {
   readonly configured: readonly PeerAddress[]
 }
 
-/** Milliseconds for connecting to an announced address that is not in this server's configuration. */
+/** The timeout, in milliseconds, for connecting to an address that a peer has announced but this server's configuration lacks. */
 const announcedTimeout = 500
 
 /**
@@ -443,7 +456,7 @@ class UnusedLinks {
     return [...this.since.keys()]
   }
 
-  /** The links that have been unused for `timeout` milliseconds. */
+  /** Returns the links that have been unused for `timeout` milliseconds, and starts the timer of each newly added link. */
   overdue(now: number, timeout: number): readonly Link[] {
     const links: Link[] = []
     for (const [link, since] of this.since) {

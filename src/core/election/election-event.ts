@@ -11,7 +11,7 @@ export interface PeerNotification {
 
 export type ElectionEvent =
   | { readonly type: 'LOOK'; readonly history: History }
-  /** The voters have changed during a search (ELECTION-77). */
+  /** The set of voters has changed while this server is looking for a leader (ELECTION-77). */
   | { readonly type: 'RECONFIGURED'; readonly history: History }
   | { readonly type: 'NOTIFICATION'; readonly heard: PeerNotification }
   /** No notification has arrived for a while (ELECTION-35). */
@@ -20,5 +20,5 @@ export type ElectionEvent =
   | { readonly type: 'SETTLE' }
   /** The leader's epoch is established (ELECTION-58). */
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: bigint }
-  /** The last leader has named the next one (RECONFIGURATION-32). */
+  /** In a reconfiguration, the outgoing leader has chosen its successor (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: bigint }

@@ -22,7 +22,7 @@ const settled = <const Answer extends string>(answer: Answer) =>
     LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
   }) as const
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `VoterState`. Each guard or action calls that object's method of the same name.
 export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).createMachine({
   id: 'election',
   context: fromInput,
@@ -104,7 +104,8 @@ export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).cre
           on: {
             NOTIFICATION: [
               { guard: 'isNothingBetter', actions: 'restartWait', meta: { rule: 'ELECTION-44' } },
-              // The sender's vote of this round has yet to arrive.
+              // The sender is a voter in an earlier round. The wait restarts, because that voter may still send a better
+              // vote in this round.
               {
                 guard: 'isLaggingVoter',
                 actions: ['answerLagging', 'restartWait'],

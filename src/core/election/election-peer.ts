@@ -36,7 +36,7 @@ export class ElectionPeer {
   isAwaited = false
   /** When the peer's silence began, in milliseconds. A message or a new connection clears it, and the next tick sets it. */
   silentSince: number | undefined
-  /** A notification that could not be sent yet: the newest alone (ELECTION-75). */
+  /** The notification that is waiting to be sent. A newer notification replaces it (ELECTION-75). */
   private waiting: Buffer | undefined
   /** The last notification sent. */
   private sent: Buffer | undefined
@@ -53,7 +53,7 @@ export class ElectionPeer {
     this.waiting = this.sent = undefined
   }
 
-  /** Sends the last notification again, if no other waits. */
+  /** Sends the last notification again, unless a newer one is already waiting to be sent. */
   repeat(): void {
     this.waiting ??= this.sent
     this.flush()
@@ -72,7 +72,7 @@ export class ElectionPeer {
     this.repeat() // ELECTION-76
   }
 
-  /** Ends the connection, and ignores the current attempt to make one. */
+  /** Closes the connection, and abandons any attempt to connect that is in progress. */
   disconnect(): void {
     this.link?.close()
     this.link = undefined

@@ -1,19 +1,19 @@
-/** An election's inputs, and its effects, which the server performs in order. */
+/** These types are the inputs that a server passes to its election, and the effects that it gets back and executes in order. */
 import type { Notification } from '../wire/peer/notification.js'
 import type { ElectionEvent } from './election-event.js'
 import type { History, Vote } from './vote.js'
 
 export type ElectionInput =
-  /** There is no leader (ELECTION-23, ELECTION-24). */
+  /** This server has started or has lost its leader, and must look for one (ELECTION-23, ELECTION-24). */
   | { readonly type: 'LOOK'; readonly history: History }
   | { readonly type: 'HEARD'; readonly from: bigint; readonly notification: Notification }
-  /** No connection to a server can be made (ELECTION-49). */
+  /** An attempt to connect to the server `sid` has failed (ELECTION-49). */
   | { readonly type: 'UNREACHABLE'; readonly sid: bigint }
   /** The leader's epoch is established (ELECTION-58). */
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: bigint }
-  /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
+  /** In a reconfiguration, the outgoing leader has chosen its successor, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: bigint }
-  /** The voters have changed: a looking server begins a round with them (ELECTION-77). */
+  /** The set of voters has changed. If this server is looking for a leader, it begins a new round (ELECTION-77). */
   | { readonly type: 'RESTART'; readonly history?: History }
   /** Time has passed. */
   | { readonly type: 'TICK' }
@@ -21,11 +21,11 @@ export type ElectionInput =
 export type SentNotification = Omit<Notification, 'version'>
 
 export type ElectionEffect =
-  /** Replaces a notification that still waits (ELECTION-75). */
+  /** Send a notification. It replaces any earlier one that is still waiting to be sent to the same server (ELECTION-75). */
   | { readonly type: 'SEND'; readonly to: bigint; readonly notification: SentNotification }
   /** Connect to the voters to which there is no connection (ELECTION-35). */
   | { readonly type: 'CONNECT_ALL' }
-  /** For traces: a step of the machine. */
+  /** Reports a transition of the election's state machine for traces, with the paths of the states before and after it. */
   | {
       readonly type: 'STEPPED'
       readonly event: ElectionEvent

@@ -3,9 +3,12 @@
  * the other is the exponential backoff for resending the vote (ELECTION-35). The caller sets `now`.
  */
 
-/** ELECTION-44: the wait for a better vote. */
+/** ELECTION-44: how long a server waits for a better vote once a quorum agrees with its own. */
 export const finalizeWaitMs = 200
-/** ELECTION-35: the first and the maximum interval of resending, in milliseconds. */
+/**
+ * ELECTION-35: how long a looking server waits before it resends its vote, in milliseconds. The wait doubles from `first` up
+ * to `longest`.
+ */
 export interface RepetitionIntervals {
   readonly first: number
   readonly longest: number
@@ -18,7 +21,7 @@ export class ElectionTimes {
   now = 0
   private settlesAt = 0
   private resendsAt = 0
-  /** The interval until the next repetition. */
+  /** How many milliseconds must pass without a notification before this server resends its vote. */
   private interval: number
 
   constructor(private readonly intervals = defaultIntervals) {
@@ -30,7 +33,7 @@ export class ElectionTimes {
     this.postponeResend()
   }
 
-  /** After each notification, a server waits before it sends its vote again. */
+  /** Restarts the timer for resending this server's vote. The vote is only resent after a period without notifications. */
   postponeResend(): void {
     this.resendsAt = this.now + this.interval
   }

@@ -26,7 +26,10 @@ export class Election {
   private stateNumber = machine.initial
   private readonly times: ElectionTimes
   private readonly voting: VoterState
-  /** When a connection to a server failed (ELECTION-49). */
+  /**
+   * The time of the last failed attempt to connect to each server, by sid. A notification from that server removes the entry
+   * (ELECTION-49).
+   */
   private readonly unreachableAt = new Map<bigint, number>()
   /** The effects of the current step. */
   private effects: ElectionEffect[] = []
@@ -40,12 +43,12 @@ export class Election {
     )
   }
 
-  /** The state's path, such as `looking.settling`. */
+  /** The path of the election's current state, such as `looking.settling`. */
   get state(): string {
     return machine.stateName(this.stateNumber)
   }
 
-  /** While looking, the proposal; afterwards, the vote for the elected leader. */
+  /** This server's current vote while it looks for a leader, and afterwards its vote for the elected leader. */
   get vote(): Vote | undefined {
     return this.voting.vote
   }
@@ -97,7 +100,7 @@ export class Election {
   private hear(from: bigint, notification: Notification): void {
     const { voting } = this
     const { state, leader, zxid, peerEpoch, round } = notification
-    // ELECTION-62: notifications from servers without a vote don't restart the interval.
+    // ELECTION-62: only a notification from a voter restarts the timer for resending this server's vote.
     if (voting.options.voters.has(from)) this.times.postponeResend()
     this.unreachableAt.delete(from)
     this.transition({
@@ -106,7 +109,7 @@ export class Election {
     })
     if (state === 'LOOKING' && round === this.round) voting.voted.add(from)
     this.settleEarly()
-    // The sender is still looking, and votes for another server.
+    // A sender that is still looking, and votes for a server other than this one, no longer supports this server as the leader.
     if (state === 'LOOKING' && round >= this.round && leader !== voting.options.sid) this.loseSupporter(from)
   }
 
@@ -126,7 +129,10 @@ export class Election {
     this.transition({ type: 'RESEND' })
   }
 
-  /** Steps the machine, and reports the step and any decision. */
+  /**
+   * Sends an event to the election's state machine. It emits the effect STEPPED, and also DECIDED if the event has decided
+   * the leader.
+   */
   private transition(event: ElectionEvent): void {
     const { voting, stateNumber: before } = this
     voting.hasJustDecided = false

@@ -4,7 +4,7 @@
  */
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
-/** The listed addresses that are not among the known ones. */
+/** Returns the addresses of `listed` whose host and port don't appear in `known`. */
 export function without(
   listed: readonly PeerAddress[],
   known: readonly PeerAddress[],

@@ -4,14 +4,18 @@
  */
 import type { SentNotification } from './election-steps.js'
 
-/** Milliseconds in which a notification is not repeated. */
+/** The minimum time between two identical notifications to the same server, in milliseconds. */
 const minIntervalMs = 20
 
 export class RepeatFilter {
   /** The last notification to each server, and when it was sent. */
   private readonly last = new Map<bigint, { readonly notification: SentNotification; readonly at: number }>()
 
-  /** Whether a notification repeats the last one; remembers it otherwise. @param now milliseconds of a monotonic clock */
+  /**
+   * Whether the same notification was sent to this server less than `minIntervalMs` ago. If not, it is recorded as the last
+   * one sent.
+   * @param now milliseconds of a monotonic clock
+   */
   isRepeat(to: bigint, notification: SentNotification, now: number): boolean {
     const last = this.last.get(to)
     if (last !== undefined && now - last.at < minIntervalMs && isSame(last.notification, notification))

@@ -27,17 +27,17 @@ export class Tally {
     this.received.clear()
   }
 
-  /** ELECTION-41 */
+  /** ELECTION-41: stores a vote of this round, replacing the sender's earlier vote. */
   record(notification: PeerNotification): void {
     this.received.set(notification.from, notification)
   }
 
-  /** ELECTION-51, ELECTION-55 */
+  /** ELECTION-51, ELECTION-55: stores the vote of a server that already leads or follows, whatever its round. */
   recordEstablished(notification: PeerNotification): void {
     this.established.set(notification.from, notification)
   }
 
-  /** The senders of a vote in this round. */
+  /** Returns the servers whose latest vote in this round equals the given vote. */
   supportersOf(vote: Vote): Set<bigint> {
     const supporters = new Set<bigint>()
     for (const [sid, heard] of this.received) if (isSameVote(heard.vote, vote)) supporters.add(sid)
@@ -45,9 +45,9 @@ export class Tally {
   }
 
   /**
-   * ELECTION-52: returns the servers of this round that support the leader in a claim, including the claim's sender. A
-   * looking server must have exactly the same vote. A server that follows or leads only needs the same leader, because the
-   * epoch in its vote may have changed since the election.
+   * ELECTION-52: `claim` is a notification from a server that already follows or leads. Returns the servers of this round
+   * that support the same leader, including that sender. A looking server must have exactly the same vote. A server that
+   * follows or leads only needs the same leader, because the epoch in its vote may have changed since the election.
    */
   supportersInRound(claim: PeerNotification): Set<bigint> {
     return sendersOf(this.received, claim, ({ state, vote }) =>
@@ -55,7 +55,10 @@ export class Tally {
     )
   }
 
-  /** ELECTION-54: returns the servers of any round that support the leader in a claim, including the claim's sender. */
+  /**
+   * ELECTION-54: returns the following or leading servers, of any round, that report the same leader and epoch as the
+   * notification `claim`. The sender of `claim` is included.
+   */
   supportersOutside(claim: PeerNotification): Set<bigint> {
     const { leader, peerEpoch } = claim.vote
     return sendersOf(
@@ -66,14 +69,14 @@ export class Tally {
   }
 
   /**
-   * ELECTION-53: whether the leader in a claim has itself announced, in this round, that it leads. Without this check, stale
-   * votes could elect a crashed leader again and again.
+   * ELECTION-53: whether the server that the notification `claim` reports as the leader has itself announced, in this round,
+   * that it leads. Without this check, stale votes could elect a crashed leader again and again.
    */
   hasLeaderInRound(claim: PeerNotification): boolean {
     return hasLeader(this.received, claim)
   }
 
-  /** Whether the leader in a claim has announced in any round that it leads. */
+  /** Whether the server that the notification `claim` reports as the leader has itself announced, in any round, that it leads. */
   hasLeaderOutside(claim: PeerNotification): boolean {
     return hasLeader(this.established, claim)
   }
@@ -84,7 +87,10 @@ export function isSettled(state: PeerState): boolean {
   return state === 'FOLLOWING' || state === 'LEADING'
 }
 
-/** Returns the senders whose last notification satisfies `counts`. The claim is treated as its sender's last notification. */
+/**
+ * Returns the senders whose last notification satisfies `counts`. The notification `claim` is treated as its sender's last
+ * notification.
+ */
 function sendersOf(
   votes: Votes,
   claim: PeerNotification,

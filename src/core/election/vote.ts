@@ -1,13 +1,16 @@
-/** Votes: their order, and a server's first one (ELECTION-11 to ELECTION-14, ELECTION-20 to ELECTION-22). */
+/**
+ * This file defines votes, how they are compared, and an observer's first vote (ELECTION-11 to ELECTION-14, ELECTION-20 to
+ * ELECTION-22).
+ */
 
-/** A server's data when it begins to look for a leader (ELECTION-12). */
+/** How recent a server's data is when it begins to look for a leader (ELECTION-12). */
 export interface History {
   /** The last zxid; {@link unknownZxid} if the server may have lost data. */
   readonly zxid: bigint
   readonly peerEpoch: bigint
 }
 
-/** A vote for a leader, with that server's data (ELECTION-11). */
+/** A vote consists of the proposed leader's sid, epoch and last zxid (ELECTION-11). */
 export interface Vote extends History {
   readonly leader: bigint
 }

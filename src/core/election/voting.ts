@@ -22,11 +22,14 @@ type NotificationEvent = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' 
 export class VoterState {
   /** The election's logical clock. It is 0 before the first round (ELECTION-16), and is 0 again after a crash (ELECTION-25). */
   round = 0n
-  /** While looking, the proposal; afterwards, the vote for the elected leader. */
+  /** This server's current vote while it looks for a leader, and afterwards its vote for the elected leader. */
   vote: Vote | undefined
-  /** The server's history when the round began. */
+  /** This server's epoch and last zxid at the beginning of the round. */
   history: History = { zxid: 0n, peerEpoch: 0n }
-  /** The voters that still support this server, until its epoch is established. */
+  /**
+   * The voters that elected the leader and haven't switched to another candidate. The set only matters if that leader is
+   * this server, and only until its epoch is established.
+   */
   readonly supporters = new Set<bigint>()
   /** The voters that sent a vote of this round (ELECTION-49). */
   readonly voted = new Set<bigint>()
@@ -44,7 +47,7 @@ export class VoterState {
 
   // --- guards ---
 
-  /** ELECTION-62 */
+  /** ELECTION-62: whether the sender is an observer, or is not in this server's configuration. */
   isFromNonVoter({ heard }: NotificationEvent): boolean {
     return !this.options.voters.has(heard.from)
   }
@@ -88,7 +91,10 @@ export class VoterState {
     return this.isLagging(event) && !this.isFromNonVoter(event)
   }
 
-  /** ELECTION-44: during the final wait, a vote that isn't better is dropped, whatever its round and its sender's state. */
+  /**
+   * ELECTION-44: whether a notification is dropped while this server waits for a better vote. A voter's vote that isn't
+   * better is dropped even if it is from a later round or from a leader.
+   */
   isNothingBetter(event: NotificationEvent): boolean {
     return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
   }
@@ -116,8 +122,8 @@ export class VoterState {
   }
 
   /**
-   * ELECTION-42, ELECTION-43: whether a quorum shares the proposal. It is false on a server that may have lost its data
-   * (ELECTION-22). An observer doesn't count itself (ELECTION-60).
+   * ELECTION-42, ELECTION-43: whether a quorum has sent the same vote as this server's current one. It is false on a server
+   * that may have lost its data (ELECTION-22). An observer doesn't count itself (ELECTION-60).
    */
   hasQuorum(): boolean {
     return this.history.zxid !== unknownZxid && this.options.isQuorum(this.supportersOfProposal())
@@ -135,7 +141,10 @@ export class VoterState {
 
   // --- actions ---
 
-  /** ELECTION-23 */
+  /**
+   * ELECTION-23: begins the next round. The server drops the votes that it has received, and sends its first vote to the
+   * other voters.
+   */
   beginRound({ history }: { readonly history: History }): void {
     const first = this.initialVote(history)
     this.previousVote = this.options.hasObservers ? (this.vote ?? first) : undefined
@@ -148,18 +157,24 @@ export class VoterState {
     this.sendToAll()
   }
 
-  /** ELECTION-77: the round is over without a leader. */
+  /**
+   * ELECTION-77: gives up the current round. It restores the vote for the previous leader, so that the next round still
+   * answers observers with it.
+   */
   abandonRound(): void {
     this.vote = this.previousVote
   }
 
-  /** ELECTION-31 */
+  /** ELECTION-31: sends this server's current vote to every other voter. */
   sendToAll(): void {
     for (const sid of this.options.voters)
       if (sid !== this.options.sid) this.send(sid, this.notification('LOOKING', this.vote!))
   }
 
-  /** ELECTION-26: a joining server that has found no candidate proposes itself. */
+  /**
+   * ELECTION-26: a server that a reconfiguration is adding first votes for nobody. If it still does at a timeout, it
+   * proposes itself.
+   */
   nominate(): void {
     const { isObserver, sid } = this.options
     if (!isObserver && this.vote!.leader === nobody) this.vote = { ...this.vote!, leader: sid }
@@ -193,19 +208,20 @@ export class VoterState {
     this.sendToAll()
   }
 
-  /** ELECTION-33 */
+  /** ELECTION-33: sends this server's round and vote to a sender that is in an earlier round, so that it can catch up. */
   answerLagging({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification('LOOKING', this.vote!))
   }
 
-  /** ELECTION-36: the answer has the state of the server's role (ELECTION-15). */
+  /** ELECTION-36: a leader answers with its final vote and the state LEADING (ELECTION-15). */
   answerAsLeader({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification('LEADING', this.vote!))
   }
 
   /**
-   * ELECTION-36: the reported state depends on the current configuration, because a reconfiguration can turn a follower into
-   * an observer, or the reverse, after the election.
+   * ELECTION-36: answers with this server's final vote, and the state FOLLOWING or OBSERVING. That state depends on the
+   * current configuration, because a reconfiguration can turn a follower into an observer, or the reverse, after the
+   * election.
    */
   answerAsLearner({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification(this.isVoter() ? 'FOLLOWING' : 'OBSERVING', this.vote!))
@@ -216,7 +232,10 @@ export class VoterState {
     this.send(heard.from, this.notification('LOOKING', this.previousVote ?? this.initialVote(this.history)))
   }
 
-  /** ELECTION-51, ELECTION-55 */
+  /**
+   * ELECTION-51, ELECTION-55: stores the vote of a sender that already leads or follows. If the sender is in this server's
+   * round, the vote also counts in that round.
+   */
   recordEstablished({ heard }: NotificationEvent): void {
     this.tally.recordEstablished(heard)
     if (heard.round === this.round) this.tally.record(heard)
@@ -227,7 +246,7 @@ export class VoterState {
     this.times.restartWait()
   }
 
-  /** ELECTION-46 */
+  /** ELECTION-46: makes this server's current vote final, and remembers which voters share it. */
   settle(): void {
     this.supporters.clear()
     for (const sid of this.supportersOfProposal()) this.supporters.add(sid)
@@ -274,15 +293,18 @@ export class VoterState {
   }
 
   /**
-   * ELECTION-27: whether this server adopts a sender's round even if that round is earlier. A joining server begins with a
-   * vote for `nobody`. The other servers ignore that vote, so they never move up to its round. If it also rejected their
-   * votes as stale, neither side would count the other's votes.
+   * ELECTION-27: whether this server adopts a sender's round even if that round is earlier. A server that a reconfiguration
+   * is adding begins with a vote for `nobody`. The other servers ignore that vote, so they never move up to its round. If it
+   * also rejected their votes as stale, neither side would count the other's votes.
    */
   private get joinsAnyRound(): boolean {
     return this.options.isJoining && this.vote!.leader === nobody
   }
 
-  /** ELECTION-28: whether an observer that doesn't know of its pending promotion has begun a later round. */
+  /**
+   * ELECTION-28: whether a notification is the first vote of a later round, sent by an observer that doesn't know yet that
+   * the pending configuration makes it a voter.
+   */
   private isFromObserverAhead({ from, state, vote, round }: PeerNotification): boolean {
     const isFirstVote = state === 'LOOKING' && vote.zxid === observersVote.zxid
     return isFirstVote && round > this.round && !this.options.isActive(from)
@@ -299,7 +321,10 @@ export class VoterState {
     return supporters
   }
 
-  /** ELECTION-20, ELECTION-21, ELECTION-26 */
+  /**
+   * Returns this server's first vote in a round. A voter votes for itself (ELECTION-20). An observer (ELECTION-21), and a
+   * server that a reconfiguration is adding (ELECTION-26), vote for nobody.
+   */
   private initialVote({ zxid, peerEpoch }: History): Vote {
     const { sid, isObserver, isJoining } = this.options
     return isObserver ? observersVote : { leader: isJoining ? nobody : sid, zxid, peerEpoch }

@@ -9,7 +9,7 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 
 /** This `ephemeralOwner` marks a container znode, so no session may have it as its id (SESSION-13). */
 const containerOwner = -(1n << 63n)
-/** The bits below the server's number. */
+/** Selects the low 56 bits of a session id, which is everything except the byte that holds the server's sid. */
 const counterMask = (1n << 56n) - 1n
 /**
  * How many milliseconds' worth of ids `continueAfter` skips. Each millisecond has 65,536 ids, so this skips more ids than a
@@ -21,7 +21,10 @@ export class SessionIds {
   private readonly sid: bigint
   private next: SessionId
 
-  /** @param sid the server's number, the top byte of each id; @param now milliseconds, the five bytes below it */
+  /**
+   * @param sid the server's id, which becomes the top byte of each session id
+   * @param now the time in milliseconds, which fills the next five bytes of the first session id
+   */
   constructor(sid: number, now: number) {
     this.sid = BigInt(sid)
     this.next = this.firstAt(BigInt(Math.floor(now)))
@@ -34,7 +37,7 @@ export class SessionIds {
     return id
   }
 
-  /** Whether an id has this server's sid. */
+  /** Whether the top byte of a session id is this server's sid, which means that this server issued the id. */
   isOwn(id: SessionId): boolean {
     return id >> 56n === this.next >> 56n
   }
@@ -49,7 +52,10 @@ export class SessionIds {
     this.next = this.firstAt(((id & counterMask) >> 16n) + skipMs)
   }
 
-  /** SESSION-12: the five bytes below the server's number are the clock's. */
+  /**
+   * SESSION-12: builds the first session id for a given time, from the server's sid, the low five bytes of the time, and two
+   * zero bytes.
+   */
   private firstAt(milliseconds: bigint): SessionId {
     return BigInt.asIntN(64, (this.sid << 56n) | ((milliseconds << 16n) & counterMask))
   }

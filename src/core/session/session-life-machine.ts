@@ -10,7 +10,7 @@
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
 
-/** The actions on the current session. */
+/** The actions that `sessionLifeMachine` calls. Each applies to the session whose event is being handled. */
 export interface LifeContext {
   /** Moves the session to its new expiry time. */
   reschedule(): void
@@ -21,7 +21,10 @@ export interface LifeContext {
 }
 
 export type LifeEvent =
-  /** The session's id is not new, because a learner issued it, or because a local session is becoming global. */
+  /**
+   * The session already had an id before this server registered it, because a learner issued the id, or a local session is
+   * becoming global.
+   */
   | { type: 'ADMIT' }
   | { type: 'TOUCH' }
   /** The `createSession` is committed. */
@@ -32,7 +35,7 @@ export type LifeEvent =
   /** The `closeSession` is committed. */
   | { type: 'ENDED' }
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `LifeContext`. Each action calls that object's method of the same name.
 export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).createMachine({
   id: 'sessionLife',
   initial: 'opening',
@@ -46,7 +49,8 @@ export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).cre
         OVERDUE: { actions: 'reschedule', meta: { rule: 'SESSION-10' } },
       },
     },
-    // The creation isn't committed yet, but the client may already be using the session, if it began as a local one.
+    // The session's `createSession` isn't committed yet, but the client may already be using the session, if it began as a
+    // local one.
     openingOrBecomingGlobal: {
       on: {
         CREATED: { target: 'attachedOrDetached', meta: { rule: 'SESSION-10' } },

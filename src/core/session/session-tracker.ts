@@ -24,20 +24,20 @@ const OVERDUE: LifeEvent = { type: 'OVERDUE' }
 const CLOSE: LifeEvent = { type: 'CLOSE' }
 const ENDED: LifeEvent = { type: 'ENDED' }
 
-/** Stands for the sid of an owner that is not known yet. */
+/** A placeholder sid for a session whose owner, the server that its client is connected to, is not known yet. */
 const noOwner = -1n
 
 interface Session {
   readonly id: SessionId
-  /** The timeout at its creation, for snapshots; undefined until the creation is committed. */
+  /** The timeout with which the session was created, which snapshots store. It is undefined until the creation is committed. */
   createdTimeout: number | undefined
   /** The timeout from which `due` was computed. A client can ask for a different timeout when it reconnects. */
   timeout: number
-  /** The end of the tick in which it expires. */
+  /** The time at which the session expires unless its client is active before then, rounded up to a tick. */
   due: number
-  /** Its state in {@link sessionLifeMachine}. */
+  /** The session's state in {@link sessionLifeMachine}. */
   state: StateNumber
-  /** The server that its client is connected to; undefined until one is known. */
+  /** The sid of the server that the session's client is connected to; undefined until that server is known. */
   owner: bigint | undefined
 }
 
@@ -45,7 +45,10 @@ interface Session {
 export class SessionTracker implements LifeContext {
   private readonly sessions = new Map<SessionId, Session>()
   private readonly buckets = new Map<number, Set<Session>>()
-  /** The session that the machine is handling, and its next expiry time. The machine's actions read these fields. */
+  /**
+   * The actions of `sessionLifeMachine` take no arguments, so they read the session being handled from `current`, and its
+   * new expiry time from `nextDue`.
+   */
   private current!: Session
   private nextDue = 0
   private expired: SessionId[] = []
@@ -71,14 +74,17 @@ export class SessionTracker implements LifeContext {
     return this.sessions.size
   }
 
-  /** A new id for a client's session. The session exists once {@link add} is called. */
+  /**
+   * Generates an id for a new session, and starts to track it. The session can't be used until {@link add} reports that its
+   * creation is committed.
+   */
   create(timeout: number, now: number): SessionId {
     const id = this.ids.generate()
     this.register(id, timeout, now)
     return id
   }
 
-  /** SESSION-90: a new local session, which exists at once. */
+  /** SESSION-90: opens a local session and returns its id. The session can be used at once, because it needs no transaction. */
   openLocal(timeout: number, now: number): SessionId {
     const id = this.local!.create(timeout, now)
     this.local!.add(id, timeout, now)
@@ -110,12 +116,15 @@ export class SessionTracker implements LifeContext {
     return timeout
   }
 
-  /** SESSION-53: a session that the leader has confirmed. */
+  /**
+   * SESSION-53: adds the session of a reconnecting client if this learner doesn't know it yet. Call it once the leader has
+   * confirmed the session.
+   */
   learn(id: SessionId, timeout: number, now: number): void {
     if (!this.sessions.has(id)) this.add(id, timeout, now)
   }
 
-  /** SESSION-10, SESSION-70: a session whose creation is committed or recovered. */
+  /** SESSION-10, SESSION-70: opens a session, because its `createSession` is committed or because it was recovered from disk. */
   add(id: SessionId, timeout: number, now: number): void {
     const session = this.sessions.get(id) ?? this.register(id, timeout, now)
     session.createdTimeout = timeout
@@ -131,13 +140,16 @@ export class SessionTracker implements LifeContext {
     return this.sessions.has(id)
   }
 
-  /** Whether a session exists and its end isn't decided. */
+  /**
+   * Whether a client can use a global or local session. It can't while a new session's creation is uncommitted, nor once the
+   * session has expired or the client has asked to close it.
+   */
   isOpen(id: SessionId): boolean {
     const session = this.sessions.get(id)
     return session === undefined ? (this.local?.isOpen(id) ?? false) : isAlive(session)
   }
 
-  /** SESSION-50, SESSION-54: the session has moved to the server with this sid. */
+  /** SESSION-50, SESSION-54: records that the session's client is now connected to the server with the sid `owner`. */
   claim(id: SessionId, owner: bigint): void {
     const session = this.sessions.get(id)
     if (session !== undefined) session.owner = owner
@@ -163,7 +175,7 @@ export class SessionTracker implements LifeContext {
     this.touched?.set(id, timeout)
     session.timeout = timeout
     const due = this.endOfTick(now + timeout) // SESSION-26
-    // Most requests arrive in the same tick as the previous one.
+    // Most requests arrive in the same tick as the session's previous request, and so leave its expiry time unchanged.
     if (due !== session.due) {
       this.nextDue = due
       this.step(session, TOUCH)
@@ -196,14 +208,15 @@ export class SessionTracker implements LifeContext {
       this.buckets.delete(due)
       for (const session of bucket) {
         assert(session.due === due, 'SESSION-83', 'a touched session has left its earlier deadline')
-        // If the report of the session's server is delayed, the client may have been active there before the deadline. So the
-        // session is kept, and the next call checks it again.
+        // A learner reports its clients' activity to the leader. If the report from this session's learner is delayed, the
+        // client may have been active there before the deadline. So the session is kept, and the next call checks it again.
         const reportedUpTo = this.delayedReports.get(session.owner ?? noOwner) ?? now
         if (due > reportedUpTo) {
           unreported.push(session)
           continue
         }
-        // A session whose creation isn't committed can't expire yet. The machine moves it to the next tick instead.
+        // A session whose creation isn't committed can't expire yet. For such a session, OVERDUE only postpones the expiry
+        // to `nextDue`, the next tick.
         this.nextDue = this.endOfTick(now)
         this.step(session, OVERDUE) // SESSION-32, SESSION-81
       }
@@ -217,7 +230,7 @@ export class SessionTracker implements LifeContext {
     return this.sessions.get(id)?.timeout
   }
 
-  /** SESSION-43: all sessions with the timeout of their creation, for a snapshot. */
+  /** SESSION-43: lists each session whose creation is committed, with the timeout that it was created with, for a snapshot. */
   entries(): [SessionId, number][] {
     const entries: [SessionId, number][] = []
     for (const { id, createdTimeout } of this.sessions.values())
@@ -225,21 +238,21 @@ export class SessionTracker implements LifeContext {
     return entries
   }
 
-  /** Sessions by when they are due, earliest first. */
+  /** Returns the session ids grouped by their expiry time, earliest first. */
   byExpiry(): [number, SessionId[]][] {
     return [...this.buckets]
       .map(([due, bucket]): [number, SessionId[]] => [due, [...bucket].map(({ id }) => id)])
       .sort(([a], [b]) => a - b)
   }
 
-  /** For {@link sessionLifeMachine}. */
+  /** An action of {@link sessionLifeMachine}, which moves the session `current` to the bucket for the expiry time `nextDue`. */
   reschedule(): void {
     this.unschedule()
     this.current.due = this.nextDue
     this.schedule(this.current)
   }
 
-  /** For {@link sessionLifeMachine}. */
+  /** An action of {@link sessionLifeMachine}, which removes the session `current` from the bucket for its expiry time. */
   unschedule(): void {
     const { due } = this.current
     const bucket = this.buckets.get(due)
@@ -247,7 +260,7 @@ export class SessionTracker implements LifeContext {
     if (bucket?.size === 0) this.buckets.delete(due)
   }
 
-  /** For {@link sessionLifeMachine}. */
+  /** An action of {@link sessionLifeMachine}, which adds the session `current` to the expired sessions that `overdue` returns. */
   report(): void {
     this.expired.push(this.current.id)
   }

@@ -7,7 +7,7 @@
  */
 import { countOf, hasValue, type SmallSet, valuesOf } from './small-set.js'
 
-/** The watchers by path, or the paths by watcher. */
+/** One of a watch table's two maps: either from each path to its watchers, or from each watcher to its paths. */
 interface Index<Key, Value extends string | number> extends Iterable<[Key, SmallSet<Value>]> {
   readonly size: number
   has(key: Key): boolean
@@ -62,7 +62,7 @@ export class JointIndex<Key, Value extends string | number> {
     return countOf(sets[0]) + listExtra(sets).length
   }
 
-  /** The largest set comes first. */
+  /** Returns a key's set of values from each index that contains the key, the largest set first. */
   private setsAt(key: Key): SmallSet<Value>[] {
     const sets = this.indexes.map((index) => index.get(key)).filter((values) => values !== undefined)
     return sets.length < 2 ? sets : sets.sort((a, b) => countOf(b) - countOf(a))
@@ -83,7 +83,7 @@ export class JointIndex<Key, Value extends string | number> {
   }
 }
 
-/** The values that the first set lacks, each once. */
+/** Returns the values that appear in the later sets but not in the first, without duplicates. */
 function listExtra<Value extends string | number>(sets: readonly SmallSet<Value>[]): Value[] {
   const extra: Value[] = []
   for (let at = 1; at < sets.length; at++) {

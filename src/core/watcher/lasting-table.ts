@@ -11,9 +11,15 @@ import { PathTable, type Watcher } from './path-table.js'
 export type Half = 'data' | 'child'
 
 export class LastingTable {
-  /** Each watch is in exactly one of these tables. */
+  /**
+   * The three tables of this class: for intact watches, for those with only a data half, and for those with only a child
+   * half. Each watch is in exactly one of them.
+   */
   readonly all: readonly PathTable[]
-  /** The tables whose watches have a given half. */
+  /**
+   * For each half (data or child), the two tables whose watches have it: the intact watches, and those with only that half
+   * left.
+   */
   readonly withHalf: Readonly<Record<Half, readonly PathTable[]>>
   private readonly whole: PathTable
   private readonly only: Readonly<Record<Half, PathTable>>
@@ -51,7 +57,7 @@ export class LastingTable {
     return this.all.some((table) => table.drop(path, watcher))
   }
 
-  /** Removes a half of a watch; false if there was none. */
+  /** Removes the data half or the child half of a watch. Returns false if there is no watch with that half. */
   dropHalf(half: Half, path: string, watcher: Watcher): boolean {
     if (!this.whole.drop(path, watcher)) return this.only[half].drop(path, watcher)
     this.only[half === 'data' ? 'child' : 'data'].set(path, watcher)

@@ -1,16 +1,17 @@
 /**
- * This class is one table of watches that all have the same mode. It stores the watchers of each path, and the paths of each
- * watcher.
+ * This class is one table of watches that all have the same mode (standard, persistent or recursive). It stores the watchers
+ * of each path, and the paths of each watcher.
  *
- * Every change to a watch goes through the watch's state machine, which calls `enter`, `leave` and `hit`. The machine's state
- * isn't stored for each watch, because it follows from whether the watch is in the table.
+ * Every change to a watch goes through `watchEntryMachine`, which calls `enter`, `leave` and `hit`. No state of that machine
+ * is stored per watch, because all watches in one table are in the same state.
+ * A watch that isn't in the table counts as `absent`.
  */
 import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import { anyOf, intern, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
 import { type WatchContext, type WatchEvent, watchEntryMachine } from './watch-entry-machine.js'
 
-/** A connection's number. */
+/** A watcher is a client connection, identified by its number. */
 export type Watcher = number
 
 const watch = compile(watchEntryMachine)
@@ -24,7 +25,10 @@ const setting = {
 const REMOVE: WatchEvent = { type: 'REMOVE' }
 
 export class PathTable implements WatchContext {
-  /** A `SmallSet` is undefined if it is empty, the value itself if there is only one, and a collection otherwise. */
+  /**
+   * `watchers` maps each path to the connections that watch it, and `paths` is the reverse map. To save memory, their values
+   * are `SmallSet`s, which store a single value without a collection around it.
+   */
   readonly watchers = new TextMap<SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
   /**
@@ -32,10 +36,16 @@ export class PathTable implements WatchContext {
    * path has that ancestor's length.
    */
   private readonly lengths = new Map<number, number>()
-  /** The machine's state for every watch in this table. It depends only on the mode, and is known after the first `set`. */
+  /**
+   * The one state of `watchEntryMachine` that all watches in this table share: `standard`, `persistent` or `recursive`,
+   * according to the constructor's `mode`. It is `absent` until the first call of `set` stores that state here.
+   */
   private presentState = absent
   private readonly setting: WatchEvent
-  /** The machine's actions use these fields: the path and watcher of the current watch, and the watchers to notify. */
+  /**
+   * The actions of `watchEntryMachine` take no arguments. They read the watch being handled from `path` and `watcher`, and
+   * collect the watchers to notify in `found`.
+   */
   private path = ''
   private watcher: Watcher = 0
   private found: Set<Watcher> | undefined
@@ -48,7 +58,7 @@ export class PathTable implements WatchContext {
     return hasValue(this.watchers.get(path), watcher)
   }
 
-  /** Whether a watcher, or any, watches a path. */
+  /** Whether the given watcher watches a path. If `watcher` is omitted, a watch of any watcher counts. */
   isWatched(path: string, watcher?: Watcher): boolean {
     return watcher === undefined ? this.watchers.has(path) : this.has(path, watcher)
   }
@@ -77,7 +87,10 @@ export class PathTable implements WatchContext {
     for (const path of valuesOf(this.paths.get(watcher))) this.step(this.presentState, path, watcher, REMOVE)
   }
 
-  /** Adds the watchers that a change reaches to `found`, and removes one-shot watches (WATCHER-36, WATCHER-80). */
+  /**
+   * Applies a change to each watch on `path`. If a watch fires, its watcher is added to `found`, which is then returned.
+   * One-shot watches are removed when they fire (WATCHER-36, WATCHER-80).
+   */
   trigger(path: string, change: WatchEvent, found: Set<Watcher> | undefined): Set<Watcher> | undefined {
     if (this.watchers.size === 0) return found
     const watchers = this.watchers.get(path)
@@ -88,7 +101,10 @@ export class PathTable implements WatchContext {
     return this.found
   }
 
-  /** The machine's action that adds the current watch (`this.path`, `this.watcher`) to both maps. */
+  /**
+   * An action of `watchEntryMachine`, which adds the watch of `this.watcher` on `this.path` to the maps `watchers` and
+   * `paths`.
+   */
   enter(): void {
     const { path, watcher } = this
     const watchers = this.watchers.get(path)
@@ -101,7 +117,10 @@ export class PathTable implements WatchContext {
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
   }
 
-  /** The machine's action that removes the current watch from both maps. */
+  /**
+   * An action of `watchEntryMachine`, which removes the watch of `this.watcher` on `this.path` from the maps `watchers` and
+   * `paths`.
+   */
   leave(): void {
     const { path, watcher } = this
     const paths = withoutValue(this.paths.get(watcher), path)
@@ -116,7 +135,7 @@ export class PathTable implements WatchContext {
     }
   }
 
-  /** The machine's action that fires the current watch. */
+  /** An action of `watchEntryMachine`, which fires a watch by adding its watcher to the set of watchers to notify. */
   hit(): void {
     this.found ??= new Set()
     this.found.add(this.watcher) // WATCHER-35

@@ -9,10 +9,10 @@ import { TextSet } from '../../base/collections/text-map.js'
 /** A set of distinct values, or undefined if it is empty. The values themselves must not be arrays or Sets. */
 export type SmallSet<T extends string | number> = T | T[] | TextSet<T> | undefined
 
-/** The maximum size of the array form, which is searched linearly. */
+/** A set with up to this many values is stored as an array, which is searched linearly. */
 const arrayLimit = 16
 
-/** The set with another value. May change the given one. */
+/** Adds a value and returns the resulting set. The given set may be modified, so use only the result afterwards. */
 export function withValue<T extends string | number>(set: SmallSet<T>, value: T): SmallSet<T> {
   if (set === undefined) return value
   if (set instanceof TextSet) return set.add(value)
@@ -23,7 +23,7 @@ export function withValue<T extends string | number>(set: SmallSet<T>, value: T)
   return set
 }
 
-/** The set without a value. May change the given one. */
+/** Removes a value and returns the resulting set. The given set may be modified, so use only the result afterwards. */
 export function withoutValue<T extends string | number>(set: SmallSet<T>, value: T): SmallSet<T> {
   if (set instanceof TextSet) {
     set.delete(value)
@@ -37,7 +37,7 @@ export function withoutValue<T extends string | number>(set: SmallSet<T>, value:
   return set.length === 1 ? set[0] : set
 }
 
-/** Whether a value is there. */
+/** Whether the set contains a value. */
 export function hasValue<T extends string | number>(set: SmallSet<T>, value: T): boolean {
   if (set instanceof TextSet) return set.has(value)
   return Array.isArray(set) ? set.includes(value) : set === value
@@ -52,7 +52,7 @@ export function intern<T extends string | number>(set: SmallSet<T>, value: T): T
   return (Array.isArray(set) ? set.find((each) => each === value) : set === value ? set : undefined) ?? value
 }
 
-/** Any one value. */
+/** Returns an arbitrary value of the set, or undefined if the set is empty. */
 export function anyOf<T extends string | number>(set: SmallSet<T>): T | undefined {
   if (set instanceof TextSet) return set[Symbol.iterator]().next().value
   return Array.isArray(set) ? set[0] : set
@@ -61,7 +61,7 @@ export function anyOf<T extends string | number>(set: SmallSet<T>): T | undefine
 /** A copy of all values, in no particular order. */
 export function valuesOf<T extends string | number>(set: SmallSet<T>): T[] {
   if (set === undefined) return []
-  // V8 copies a Set's own iterator much faster than another iterable.
+  // The iterator is passed explicitly, because V8 spreads a built-in Set iterator much faster than any other iterable.
   if (set instanceof TextSet) return [...set[Symbol.iterator]()]
   return Array.isArray(set) ? [...set] : [set]
 }

@@ -8,9 +8,9 @@
 import { setup } from 'xstate'
 import { fromInput, methodsOf } from '../machine/methods-of.js'
 
-/** The actions on the current watch. */
+/** The actions that `watchEntryMachine` calls. Each applies to the watch whose event is being handled. */
 export interface WatchContext {
-  /** Adds the watch to the table, and removes it. */
+  /** `enter` adds the watch to its table, and `leave` removes it. */
   enter(): void
   leave(): void
   /** Notifies the watch's connection. */
@@ -21,16 +21,16 @@ export type WatchEvent =
   | { type: 'SET_STANDARD' }
   | { type: 'SET_PERSISTENT' }
   | { type: 'SET_RECURSIVE' }
-  /** The znode was created, deleted, or its data changed. */
+  /** The watched znode was created or deleted, or its data changed. */
   | { type: 'CHANGED' }
   /** The znode's set of children has changed. */
   | { type: 'CHILDREN_CHANGED' }
-  /** A znode below was created, deleted, or its data changed. */
+  /** A descendant of the watched znode was created or deleted, or its data changed. */
   | { type: 'CHANGED_BELOW' }
-  /** The client removes it, or the connection has closed. */
+  /** The client removes the watch, or its connection has closed. */
   | { type: 'REMOVE' }
 
-// Each guard or action calls the input's method of the same name.
+// The machine's input is a `WatchContext`. Each action calls that object's method of the same name.
 export const watchEntryMachine = setup(methodsOf<WatchContext, WatchEvent>()).createMachine({
   id: 'watch',
   initial: 'absent',

@@ -31,7 +31,7 @@ export class WatchRequests {
     private readonly findsAnyWatch: boolean,
   ) {}
 
-  /** WATCHER-20, WATCHER-22, WATCHER-23: the watch that a read sets. */
+  /** WATCHER-20, WATCHER-22, WATCHER-23: sets the data watch or child watch that a read has asked for. */
   set(op: 'exists' | 'getData' | 'getChildren' | 'getChildren2', path: string, connection: Watcher): void {
     this.watches.add(op === 'exists' || op === 'getData' ? 'data' : 'child', path, connection)
   }
@@ -47,7 +47,7 @@ export class WatchRequests {
   checkWatches(path: string, type: number, connection: Watcher): ErrorCode {
     const tables = tablesByType.get(type)
     if (tables === undefined) return ErrorCode.MarshallingError
-    // The lenient look-up passes no connection, so anybody's watch counts.
+    // When the server imitates Apache 3.8 (`isLenient`), the look-up ignores the connection, so a watch of any client counts.
     const isFound = this.isLenient(type)
       ? tables.some((table) => this.watches.isWatched(table, path)) ||
         this.watches.hasHalf(halfOf(type), path)
@@ -117,8 +117,8 @@ const tableByMode = new Map<number, Table>([
 const lasting: readonly Table[] = ['persistent', 'recursive']
 
 /**
- * Returns the half of a persistent or recursive watch that a watcher type refers to. For `any` the result doesn't matter,
- * because that type already matches all persistent and recursive watches.
+ * Apache 3.8 stores a persistent or recursive watch as a data half and a child half. Returns the half that a watcher type
+ * refers to. For `any` the result doesn't matter, because that type already matches all persistent and recursive watches.
  */
 const halfOf = (type: number) => (type === WatcherType.data ? 'data' : 'child')
 

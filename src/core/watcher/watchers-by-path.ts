@@ -32,21 +32,27 @@ export class WatchTable {
     recursive: new LastingTable('recursive'),
   }
   private readonly lasting = [this.tables.persistent, this.tables.recursive]
-  /** Apache's statistics treat these tables as one, so a pair of watcher and path counts only once. */
+  /**
+   * `ofData` lists the tables whose watches Apache counts as data watches, and `ofChildren` those that it counts as child
+   * watches. Within each list, the statistics count a pair of watcher and path only once.
+   */
   private readonly ofData = [this.tables.data, ...this.lasting.flatMap(({ withHalf }) => withHalf.data)]
   private readonly ofChildren = [this.tables.child, ...this.tables.persistent.withHalf.child]
 
-  /** WATCHER-12: sets a watch, beside those of the watcher in other tables. */
+  /** WATCHER-12: sets a watch. The watcher keeps any watches that it has on the same path in other tables. */
   add(table: Table, path: string, watcher: Watcher): void {
     this.tables[table].set(path, watcher)
   }
 
-  /** Whether a watcher, or any, watches a path in a table. */
+  /** Whether the given watcher watches a path in a table. If `watcher` is omitted, a watch of any watcher counts. */
   isWatched(table: Table, path: string, watcher?: Watcher): boolean {
     return this.tables[table].isWatched(path, watcher)
   }
 
-  /** Whether any persistent or recursive watch on a path has this half. */
+  /**
+   * Whether any persistent or recursive watch on a path still has the given half, so that it also counts as a data or child
+   * watch.
+   */
   hasHalf(half: Half, path: string): boolean {
     return this.lasting.some(({ withHalf }) => withHalf[half].some((table) => table.isWatched(path)))
   }
@@ -56,7 +62,10 @@ export class WatchTable {
     return this.tables[table].drop(path, watcher)
   }
 
-  /** WATCHER-54: removes a half of the persistent and of the recursive watch; false if there was none. */
+  /**
+   * WATCHER-54: removes the data half or the child half from both the persistent and the recursive watch that a watcher has
+   * on a path. Returns false if there is no watch with that half.
+   */
   removeHalf(half: Half, path: string, watcher: Watcher): boolean {
     return this.lasting.map((table) => table.dropHalf(half, path, watcher)).includes(true)
   }
@@ -78,7 +87,7 @@ export class WatchTable {
   /**
    * WATCHER-35: returns exactly the watchers to notify of a change (SERVICE-47). Each appears once, in no particular order
    * (WATCHER-38). Permissions are not checked here.
-   * @param oneShot the result of {@link fireOneShot}. The watchers with lasting watches are added to this set
+   * @param oneShot the result of {@link fireOneShot}. The watchers of persistent and recursive watches are added to this set
    */
   fireLasting(
     type: EventType,
@@ -106,8 +115,8 @@ export class WatchTable {
   }
 
   /**
-   * Visits each table and path at which a lasting watch could fire. That is the changed path itself and, for recursive
-   * watches, also its ancestors.
+   * Visits each table and path at which a persistent or recursive watch could fire. That is the changed path itself and, for
+   * recursive watches, also its ancestors.
    */
   private eachLasting(
     type: EventType,
@@ -143,7 +152,7 @@ export class WatchTable {
     return totalIn(this.ofData) + totalIn(this.ofChildren)
   }
 
-  /** The `max` paths with the most watchers, each with their number. Child watches are left out. */
+  /** The `max` paths with the most watchers, each with its number of watchers. Child watches are left out. */
   busiestPaths(max: number): readonly (readonly [string, number])[] {
     let found: [string, number][] = []
     let min = 0
@@ -165,7 +174,7 @@ export class WatchTable {
     return pathsByWatcher(this.ofData).entries()
   }
 
-  /** The same watches by path. */
+  /** The connections that watch each path. Child watches are left out. */
   byPath(): Iterable<[string, Watcher[]]> {
     return watchersByPath(this.ofData).entries()
   }
