@@ -73,3 +73,10 @@ test('a second file to check is refused, lists add up, and otherwise the last va
     message: '--variant is given twice, as "x" and "y"; expected one, and a run for each',
   })
 })
+
+test('a long description of a flag continues in its own column', (t) => {
+  const about = 'word '.repeat(40).trim()
+  const long = defineSyntax({ usage: 'long', about: '', flags: { wordy: flag.toggle(about) } })
+  const [, first = '', more = ''] = /^ {2}--wordy {2}(.*)\n {11}(\S.*)$/m.exec(formatHelp(long)) ?? []
+  t.is(`${first} ${more}`, about)
+})

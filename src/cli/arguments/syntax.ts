@@ -1,6 +1,6 @@
 /** The declaration of a verb's command line. The parser, the help and the completion all read it. */
 import { nearest } from '../../base/text/nearest-name.js'
-import { alignColumns } from '../../base/text/wrap-lines.js'
+import { columnWidths, wrapWords } from '../../base/text/wrap-lines.js'
 import { UsageError } from '../usage.js'
 import { type Flag, toggle } from './flag.js'
 import { shippedFile } from './input-file.js'
@@ -76,6 +76,8 @@ export function parseArguments<Table extends FlagTable, Min extends 0 | 1 | 2>(
 
 export const allFlags = ({ flags }: Syntax): FlagTable => ({ ...flags, help: toggle('show this help') })
 
+const helpWidth = 120
+
 export function formatHelp(syntax: Syntax, args: readonly string[] = []): string {
   const rows = Object.entries(allFlags(syntax)).flatMap(([name, flag]) => {
     const { label, about, alias, isUnlisted, heading } = flag
@@ -85,8 +87,9 @@ export function formatHelp(syntax: Syntax, args: readonly string[] = []): string
     if (alias === undefined) return [row]
     return [row, { cells: [`  --${alias}${value}`, `deprecated name of --${name}`], heading: undefined }]
   })
-  const lines = alignColumns(rows.map(({ cells }) => cells)).map((line, at) => {
-    const { heading } = rows[at]!
+  const indent = columnWidths(rows.map(({ cells }) => cells))[0]! + 2
+  const lines = rows.map(({ cells: [usage = '', about = ''], heading }, at) => {
+    const line = usage.padEnd(indent) + wrapWords(about, helpWidth - indent).join(`\n${' '.repeat(indent)}`)
     return heading === undefined ? line : `${at === 0 ? '' : '\n'}${heading}:\n${line}`
   })
   const more = syntax.moreHelp ? `\n${syntax.moreHelp(args)}\n` : ''
