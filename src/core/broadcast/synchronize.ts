@@ -13,8 +13,9 @@ import { counterOf, epochOf, follows } from '../tree/zxid.js'
 /** Synchronous access to the log on disk, for learners that are behind the committed log. */
 export interface OlderLog {
   /**
-   * Returns the committed transactions from the last one at or before `zxid`, up to the last one before `before`. It returns
-   * an empty list if the log doesn't reach that far back, or if reading would take too long.
+   * Returns a range of the committed transactions. The range starts at `zxid`, or at the nearest earlier transaction if the
+   * log lacks that zxid. It contains only transactions whose zxid is lower than `before`. The result is an empty list if the log
+   * doesn't reach that far back, or if reading would take too long.
    */
   logFrom?(zxid: Zxid, before: Zxid): readonly Transaction[]
 }
