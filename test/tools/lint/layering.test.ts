@@ -160,7 +160,10 @@ for (const { path, text } of cases) {
   const module = join(dirname(path), imported)
   files.set(`${module}.${module.includes('browser') ? 'tsx' : 'ts'}`, target)
 }
-const errorsOf = reports(files)
+
+// The first test runs the linter, because an error at the top level would also end the other files of this process.
+let reported: ReturnType<typeof reports> | undefined
+const errorsOf = (path: string): string[] => (reported ??= reports(files))(path)
 
 for (const { path, text, why } of cases)
   test(`${why === undefined ? 'allowed' : 'reported'} in ${path}: ${text.split('\n')[0]}`, (t) => {
