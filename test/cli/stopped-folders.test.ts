@@ -63,11 +63,10 @@ test('a backup without the logs of dataLogDir is refused, and names the flag', a
 test('a backup of a folder without data is refused, and the folder stays as it is', async (t) => {
   const { top, data, photos } = await written(t)
   await t.throwsAsync(saved(t, photos), {
-    message: /photos: there is no snapshot\.ZXID here or in .*version-2/,
+    message: (text) =>
+      text.startsWith(`${photos}: there is no snapshot.ZXID here or in ${join(photos, 'version-2')}.`),
   })
-  await t.throwsAsync(saved(t, top), {
-    message: (text) => text.replaceAll('\\', '/').includes(`Did you mean ${data.replaceAll('\\', '/')}?`),
-  })
+  await t.throwsAsync(saved(t, top), { message: (text) => text.includes(`Did you mean ${data}?`) })
   await t.throwsAsync(saved(t, join(top, 'dtaa')), { message: /Did you mean .*[/\\]data\?/ })
   t.deepEqual(readdirSync(photos), ['a.png'])
   t.false(existsSync(join(top, 'dtaa')))

@@ -1,12 +1,12 @@
 /** A data directory for one test: servers that fill it, and its content. */
 import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { DataDirectory } from '../../src/server/data-directory.js'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
-import { inFolder } from '../../src/server/storage/disk.js'
 import { StorageError } from '../../src/server/storage/errors.js'
 import { type FileKind, sorted } from '../../src/server/storage/names.js'
 import { temporaryFolder } from './folders.js'
@@ -64,8 +64,8 @@ export async function fill(
 
 /** The paths of a folder's files of one kind, as the server writes them, oldest first. */
 export function filesOf(kind: FileKind, dataDir: string): string[] {
-  const version = inFolder(dataDir, 'version-2')
-  return sorted(kind, readdirSync(version)).map(({ name }) => inFolder(version, name))
+  const version = join(dataDir, 'version-2')
+  return sorted(kind, readdirSync(version)).map(({ name }) => join(version, name))
 }
 
 /** The paths of clients' znodes. */

@@ -1,5 +1,6 @@
 /** Reads ranges of transactions for the post-mortem, by the index of `scan-server.ts`. A `Run` is a stretch of consecutive zxids in one log file. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { LogReader } from '../../server/storage/log/log-reader.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { contains, earlier, type Range } from '../ranges.js'
@@ -58,7 +59,7 @@ export function* transactionsOf(
  * scan.
  */
 function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean {
-  const problem = `${file}: byte ${log.offset}: a record that is no transaction`
+  const problem = `${formatPath(file)}: byte ${log.offset}: a record that is no transaction`
   if (!server.problems.includes(problem)) {
     server.problems.push(problem)
     server.defects.push({ kind: 'unreadable', file })

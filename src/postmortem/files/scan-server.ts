@@ -6,6 +6,7 @@ import { endMark, frameSize } from '../../server/storage/log/log-format.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
 import { lastDropped, logsAfter, type NamedFile, sorted } from '../../server/storage/names.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { withPlace } from '../../core/tree/records/column.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
@@ -80,7 +81,7 @@ export const lastTimeOf = ({ runs }: ServerScan): number =>
   Math.max(0, ...runs.map(({ lastTime }) => lastTime))
 
 export function noteBadSnapshot({ snapshots, problems }: ServerScan, name: string, error: unknown): void {
-  const problem = `${inFolder(snapshots, name)}: not an intact snapshot: ${reasonOf(error)}`
+  const problem = `${formatPath(inFolder(snapshots, name))}: not an intact snapshot: ${reasonOf(error)}`
   if (!problems.includes(problem)) problems.push(problem)
 }
 
@@ -101,7 +102,7 @@ export function scanServer(given: ServerFiles, { progress }: ReadOptions): Serve
     const file = inFolder(snapshots, name)
     const written = decodeLeniently(disk.read(file))
     if (/^\s*\d+\s*$/.test(written)) return Number(written)
-    problems.push(`${file}: no number`)
+    problems.push(`${formatPath(file)}: no number`)
     defects.push({ kind: 'epoch file', file })
     return undefined
   }
@@ -133,7 +134,7 @@ export function scanServer(given: ServerFiles, { progress }: ReadOptions): Serve
       try {
         readLog(disk, file, (reader) => new LogScan(server, file, into, told).read(reader))
       } catch (error) {
-        problems.push(`${file}: can't be read: ${reasonOf(error)}`)
+        problems.push(`${formatPath(file)}: can't be read: ${reasonOf(error)}`)
         defects.push({ kind: 'unreadable', file })
       }
     }
@@ -176,7 +177,7 @@ function leaveOutStrayLogs(server: ServerScan): void {
     server.runs = server.runs.filter((run) => run.file !== file)
     server.defects = server.defects.filter((defect) => defect.file !== file)
     server.problems.push(
-      `${file}: begins with ${formatHex(first.first)}, against its name. No start reads it, so it is left out`,
+      `${formatPath(file)}: begins with ${formatHex(first.first)}, against its name. No start reads it, so it is left out`,
     )
   }
 }
@@ -205,7 +206,7 @@ class LogScan {
       const problem = isEmpty
         ? 'empty, without a header'
         : 'no transaction log: it does not begin as one does'
-      this.server.problems.push(`${this.file}: ${problem}`)
+      this.server.problems.push(`${formatPath(this.file)}: ${problem}`)
       this.server.defects.push({ kind: isEmpty ? 'empty log' : 'unreadable', file: this.file })
       return
     }
@@ -233,7 +234,7 @@ class LogScan {
         ? '; nothing follows, as after a crash or in a copy of a running server'
         : ''
     this.server.problems.push(
-      `${this.file}: bytes ${at} to ${next ?? log.size} are damaged: ${problem ?? 'zeros'}${rest}`,
+      `${formatPath(this.file)}: bytes ${at} to ${next ?? log.size} are damaged: ${problem ?? 'zeros'}${rest}`,
     )
     if (next === undefined) return false
     this.server.defects.push({ kind: 'unreadable', file: this.file })

@@ -2,6 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import type { ServerConfig } from '../config/config.js'
 import { RepeatLimit } from '../repeat-limit.js'
@@ -66,7 +67,9 @@ export class EpochRefusals {
 
   private ofData(leader: bigint): string {
     const { dataDir, dataLogDir } = this.config
-    const folders = [dataDir, ...(dataLogDir === null ? [] : [dataLogDir])].map((dir) => `${dir}/version-2`)
+    const folders = [dataDir, ...(dataLogDir === null ? [] : [dataLogDir])].map((dir) =>
+      formatPath(`${dir}/version-2`),
+    )
     return (
       `this server can't follow the leader, server ${leader}, because its own data are of a later epoch. Probably a backup was restored in its directory alone. ` +
       'If not, it may have the only copy of some writes: first run zoospec postmortem on the directories of all servers. ' +

@@ -1,4 +1,5 @@
 /** Errors of a data directory: the file, the problem and what to do. */
+import { formatPath } from '../../base/text/format-path.js'
 
 /** A data directory that can't be opened or written. The server doesn't start, or stops; nothing acknowledged is lost. */
 export class StorageError extends Error {
@@ -8,7 +9,7 @@ export class StorageError extends Error {
     problem: string,
     advice: string,
   ) {
-    super(`${file}: ${problem}. ${advice}`)
+    super(`${formatPath(file)}: ${problem}. ${advice}`)
   }
 }
 

@@ -1,4 +1,5 @@
 /** The folders for snapshots and logs, which may be the same. */
+import { formatPath } from '../../base/text/format-path.js'
 import { type Disk, inFolder } from './disk.js'
 import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { parentOf, refuseVersionFolder } from './named-folder.js'
@@ -63,15 +64,15 @@ export function checkFolders(disk: Disk, folders: Folders): void {
   const strayLogs = sorted('log', disk.list(snapshots)).length
   const straySnapshots = sorted('snapshot', disk.list(logs)).length
   if (strayLogs === 0 && straySnapshots === 0) return
-  const content = `${snapshots} (dataDir) has ${contentOf(disk, snapshots)}, ${logs} (dataLogDir) has ${contentOf(disk, logs)}`
+  const content = `${formatPath(snapshots)} (dataDir) has ${contentOf(disk, snapshots)}, ${formatPath(logs)} (dataLogDir) has ${contentOf(disk, logs)}`
   throw new StorageError(
     strayLogs > 0 ? snapshots : logs,
     `dataDir is for snapshots and dataLogDir for logs, but ${content}`,
     strayLogs > 0 && straySnapshots > 0
       ? 'Swap the two keys back if they were swapped, or move each file to its directory'
       : strayLogs > 0
-        ? `Move the logs to ${logs}, or remove dataLogDir`
-        : `Move the snapshots to ${snapshots}, or restore the earlier values of both keys`,
+        ? `Move the logs to ${formatPath(logs)}, or remove dataLogDir`
+        : `Move the snapshots to ${formatPath(snapshots)}, or restore the earlier values of both keys`,
   )
 }
 

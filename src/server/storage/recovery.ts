@@ -5,6 +5,7 @@
 import { type SessionId, type Zxid, OpCode } from '../../../spec/vocabulary/index.js'
 import type { Compression } from '../../base/platform/compression.js'
 import type { Logger } from '../../base/platform/logger.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { DataTree, type TreeOptions } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'
@@ -122,7 +123,7 @@ function checkWithoutSnapshot(
     folders.snapshots,
     isLogged
       ? `${snapshots}, so the transactions before the logs are missing`
-      : `${snapshots}, and no readable transaction in the logs of ${folders.logs}`,
+      : `${snapshots}, and no readable transaction in the logs of ${formatPath(folders.logs)}`,
     isLogged
       ? `Restore the snapshots${elsewhere}, or set snapshot.trust.empty=true if the logs are complete from the first transaction on`
       : 'Restore one from a backup, or start with an empty dataDir. In an ensemble, first run zoospec postmortem on the directories of all servers',

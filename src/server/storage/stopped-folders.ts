@@ -1,5 +1,6 @@
 /** Where a stopped server's files are, as the commands `backup` and `restore` need them. Rejects folders of other things. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { nearest } from '../../base/text/nearest-name.js'
 import { counterOf, epochOf, formatHex, restorationStride } from '../../core/tree/zxid.js'
 import { type Disk, inFolder } from './disk.js'
@@ -76,12 +77,12 @@ function noSnapshot(disk: Disk, path: string): StorageError {
 
 function nothingIn(disk: Disk, path: string, kind: string, expected: string): StorageError {
   if (namesIn(disk, path) === undefined) return missing(disk, path)
-  const places = isVersionFolder(path) ? 'here' : `here or in ${inFolder(path, versionFolder)}`
+  const places = isVersionFolder(path) ? 'here' : `here or in ${formatPath(inFolder(path, versionFolder))}`
   const [meant] = serversBelow(disk, path)
   return new StorageError(
     path,
     `there is no ${kind}.ZXID ${places}`,
-    meant === undefined ? `Name ${expected}` : `Did you mean ${meant}?`,
+    meant === undefined ? `Name ${expected}` : `Did you mean ${formatPath(meant)}?`,
   )
 }
 
@@ -136,7 +137,7 @@ function refuseOther(disk: Disk, path: string, isNew: boolean): void {
   throw new StorageError(
     path,
     `has no directory version-2 with the data of a server, but ${found}`,
-    `${meant === undefined ? 'Name the dataDir of a server.' : `Did you mean ${meant}?`} For a new server, add --new`,
+    `${meant === undefined ? 'Name the dataDir of a server.' : `Did you mean ${formatPath(meant)}?`} For a new server, add --new`,
   )
 }
 

@@ -11,10 +11,13 @@ test('a dataLogDir that is named when the logs are in dataDir already is refused
   const dataLogDir = temporaryFolder(t)
   await fill(dataDir, [['a'], ['b']])
   const message = await refused(t, dataDir, { dataLogDir })
-  t.true(message.startsWith(`${dataDir}/version-2: dataDir is for snapshots`), message)
-  t.true(message.includes(`${dataDir}/version-2 (dataDir) has snapshot.0 and 2 logs up to log.3,`), message)
-  t.true(message.includes(`${dataLogDir}/version-2 (dataLogDir) has neither`), message)
-  t.true(message.endsWith(`Move the logs to ${dataLogDir}/version-2, or remove dataLogDir`), message)
+  t.true(message.startsWith(`${join(dataDir, 'version-2')}: dataDir is for snapshots`), message)
+  t.true(
+    message.includes(`${join(dataDir, 'version-2')} (dataDir) has snapshot.0 and 2 logs up to log.3,`),
+    message,
+  )
+  t.true(message.includes(`${join(dataLogDir, 'version-2')} (dataLogDir) has neither`), message)
+  t.true(message.endsWith(`Move the logs to ${join(dataLogDir, 'version-2')}, or remove dataLogDir`), message)
   // Each way out that the message names is one.
   const same = await start(dataDir)
   t.deepEqual(pathsOf(same), ['/a', '/b'])
@@ -41,7 +44,7 @@ test('snapshots below dataLogDir are refused', async (t) => {
   await fill(dataDir, [['a']], { dataLogDir })
   copyFileSync(join(dataDir, 'version-2', 'snapshot.0'), join(dataLogDir, 'version-2', 'snapshot.0'))
   const message = await refused(t, dataDir, { dataLogDir })
-  t.true(message.startsWith(`${dataLogDir}/version-2: `), message)
+  t.true(message.startsWith(`${join(dataLogDir, 'version-2')}: `), message)
 })
 
 test('two names of one folder are one folder', async (t) => {

@@ -29,3 +29,19 @@ test('a mistyped folder of Windows gets a suggestion', (t) => {
     message: /Did you mean D:\\zk\\data\?/,
   })
 })
+
+test('a message continues a path with the separator that the operator used', (t) => {
+  const contents: Record<string, string[]> = { zk: ['data'], 'zk/data/version-2': ['snapshot.0'] }
+  for (const root of ['D:\\', 'D:/', '\\\\host\\share\\', '.\\', '/', '/a\\b/']) {
+    const list = (folder: string): readonly string[] => contents[folder.slice(root.length)] ?? []
+    const backUp = (dataDir: string) => () =>
+      foldersToBackUp({ list } as Disk, { dataDir, dataLogDir: null }, false)
+    const path = (...names: readonly string[]) => root + names.join(root.at(-1))
+    t.throws(backUp(path('zk')), {
+      message: `${path('zk')}: there is no snapshot.ZXID here or in ${path('zk', 'version-2')}. Did you mean ${path('zk', 'data')}?`,
+    })
+    t.throws(backUp(`${root}zk/data`), {
+      message: (text) => text.startsWith(`${path('zk', 'data', 'version-2')}: `),
+    })
+  }
+})

@@ -5,6 +5,7 @@
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { type Clock, nextTurn } from '../../../base/platform/clock.js'
 import type { Logger } from '../../../base/platform/logger.js'
+import { formatPath } from '../../../base/text/format-path.js'
 import { type Disk, inFolder } from '../disk.js'
 import { reasonOf } from '../errors.js'
 import type { Folders } from '../folders.js'
@@ -80,7 +81,7 @@ export function reportDropped(droppedTransactions: DroppedTransactions | undefin
   const { transactions, from, kept } = droppedTransactions
   logger.warn(
     { ...droppedTransactions },
-    `this server's leader lacks transactions that it had: ${transactions}, from ${from} on, are dropped, and kept in ${kept}`,
+    `this server's leader lacks transactions that it had: ${transactions}, from ${from} on, are dropped, and kept in ${formatPath(kept)}`,
   )
 }
 
