@@ -1,5 +1,6 @@
 /** The lint rules report each forbidden import and statement, and no others. */
-import { basename, dirname, join, parse } from 'node:path'
+// The paths are compared with those in the linter's report, which have slashes on Windows too.
+import { basename, dirname, join, parse } from 'node:path/posix'
 import test from 'ava'
 import { reports } from './reports.js'
 
