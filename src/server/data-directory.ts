@@ -6,6 +6,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../base/platform/logger.js'
+import { formatPath } from '../base/text/format-path.js'
 import type { AssertionError } from '../core/assert.js'
 import { isDeclaredNew, removeDeclaration } from './storage/declared-new.js'
 import type { StorageError } from './storage/errors.js'
@@ -133,7 +134,10 @@ export class DataDirectory {
     this.hasRecovered = true
     // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
     for (const file of result.headlessLogs) {
-      logger.warn({ file }, 'the log has no header and no transaction, as after a crash: removed')
+      logger.warn(
+        { file: formatPath(file) },
+        'the log has no header and no transaction, as after a crash: removed',
+      )
       disk.remove(file)
     }
     const mayBeLost = result.isFresh && !config.dbAutocreate && !isDeclaredNew(disk, config)

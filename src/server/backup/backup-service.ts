@@ -1,6 +1,7 @@
 /** Snapshots and restorations of a running server: one at a time, with errors that tell what to do. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { inBackground } from '../storage/background-disk.js'
 import type { BackgroundDisk } from '../storage/disk.js'
 import { reasonOf } from '../storage/errors.js'
@@ -56,7 +57,7 @@ export class BackupService implements Backup {
     const name = file.slice(file.lastIndexOf('/') + 1)
     const { size: bytes } = await this.disk.stat(file)
     const zxid = zxidOf('snapshot', name)!
-    this.logger.info({ file, zxid: formatHex(zxid), bytes }, 'snapshot taken for a backup')
+    this.logger.info({ file: formatPath(file), zxid: formatHex(zxid), bytes }, 'snapshot taken for a backup')
     return { zxid, file, bytes }
   }
 

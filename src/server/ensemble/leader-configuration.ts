@@ -1,5 +1,6 @@
 /** The leader's side of dynamic reconfiguration, for `leader-service.ts`: stores the new configuration, and decides whether it can keep leading. */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { formatPath } from '../../base/text/format-path.js'
 import { assert } from '../../core/assert.js'
 import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { StorageError } from '../storage/errors.js'
@@ -54,7 +55,7 @@ export class LeaderConfiguration implements Reconfiguration {
       return ErrorCode.Ok
     } catch (error) {
       if (!(error instanceof StorageError)) throw error
-      this.parts.logger.error({ file: error.file }, `reconfig is refused: ${error.message}`)
+      this.parts.logger.error({ file: formatPath(error.file) }, `reconfig is refused: ${error.message}`)
       return ErrorCode.SystemError
     }
   }

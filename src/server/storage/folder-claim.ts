@@ -1,5 +1,6 @@
 /** Locks a data directory: two servers on it would lose each other's writes. */
 import type { Logger } from '../../base/platform/logger.js'
+import { formatPath } from '../../base/text/format-path.js'
 import type { Claim, Disk } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
 import type { Folders } from './folders.js'
@@ -20,7 +21,10 @@ export class FolderClaim {
 
   private async takeOne(disk: Disk, folder: string, logger: Logger): Promise<void> {
     const claim = await disk.lock(folder).catch((error: unknown): Claim => {
-      logger.warn({ folder }, `can't lock the directory against a second server (${reasonOf(error)})`)
+      logger.warn(
+        { folder: formatPath(folder) },
+        `can't lock the directory against a second server (${reasonOf(error)})`,
+      )
       return { kind: 'held', unlock() {} }
     })
     if (claim.kind === 'held') this.claims.push(() => claim.unlock())

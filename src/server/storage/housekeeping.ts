@@ -5,6 +5,7 @@
  * They are cancelled before the files are truncated, replaced or handed over (FILES-12).
  */
 import type { Logger } from '../../base/platform/logger.js'
+import { formatPath } from '../../base/text/format-path.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { reasonOf } from './errors.js'
 import type { Folders } from './folders.js'
@@ -119,7 +120,10 @@ export class Housekeeping {
       if (file === undefined) return
       const ms = clock.elapsed() - started
       onSaved(ms)
-      logger.info({ file, znodes: this.source!.tree.size, ms: Math.round(ms) }, 'snapshot written')
+      logger.info(
+        { file: formatPath(file), znodes: this.source!.tree.size, ms: Math.round(ms) },
+        'snapshot written',
+      )
     } catch (error) {
       // The log has everything; the next one may work.
       logger.error({ err: error }, "can't write a snapshot")

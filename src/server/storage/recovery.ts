@@ -68,7 +68,7 @@ export function recover(options: RecoveryOptions): RecoveryResult {
   if (zxid === undefined) checkWithoutSnapshot(options, logs)
   else if (zxid > 0n && logs.length === 0 && !disk.list(folders.logs).includes(replacedFolder(zxid))) {
     logger.warn(
-      { folder: folders.logs },
+      { folder: formatPath(folders.logs) },
       `no log found for snapshot ${formatHex(zxid)}; if the logs are elsewhere, stop the server and set dataLogDir`,
     )
   }
@@ -146,7 +146,7 @@ function loadSnapshot({
   const names = disk.list(folders.snapshots)
   for (const name of unknownSnapshots(names)) {
     logger.warn(
-      { file: inFolder(folders.snapshots, name) },
+      { file: formatPath(inFolder(folders.snapshots, name)) },
       'snapshot ignored: its file extension is unknown',
     )
   }
@@ -155,13 +155,13 @@ function loadSnapshot({
     const file = inFolder(folders.snapshots, name)
     try {
       const { tree, sessions } = readSnapshot(snapshotChunks(disk, file, compression), treeOptions, zxid)
-      logger.debug({ file, znodes: tree.size }, 'snapshot read')
+      logger.debug({ file: formatPath(file), znodes: tree.size }, 'snapshot read')
       return { tree, sessions: new Map(sessions), zxid }
     } catch (error) {
       // It may be intact, and the only file with some writes.
       if (isForbidden(error))
         throw new StorageError(file, `can't read it (${reasonOf(error)})`, permissionAdvice)
-      logger.warn({ file }, `snapshot ignored: ${reasonOf(error)}`)
+      logger.warn({ file: formatPath(file) }, `snapshot ignored: ${reasonOf(error)}`)
     }
   }
   return { tree: new DataTree(treeOptions), sessions: new Map(), zxid: undefined }

@@ -1,6 +1,7 @@
 /** SERVICE-76: a leader restores a snapshot for its whole ensemble. */
 import { readFileSync, rmSync } from 'node:fs'
 import { connect as connectSocket } from 'node:net'
+import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
@@ -15,7 +16,6 @@ import { logMessagesTo } from '../../support/loggers.js'
 import { Members } from '../../support/members.js'
 import { create } from '../../support/requests.js'
 import { until } from '../../support/until.js'
-import { withSlashes } from '../../support/with-slashes.js'
 
 const servers = [1, 2, 3]
 
@@ -138,8 +138,8 @@ test('RESTORATION-46: a server whose folder alone was restored warns, and names 
     warnings.some((text) => /no log found/.test(text)),
     'a restoration has moved them',
   )
-  const [, advised] = /delete (.+\/version-2), and start it again/.exec(warnings.find(isExpected)!)!
-  t.is(advised, `${withSlashes(dataDir)}/version-2`)
+  const [, advised] = /delete (.+version-2), and start it again/.exec(warnings.find(isExpected)!)!
+  t.is(advised, join(dataDir, 'version-2'))
   await ensemble.stop(alone)
   rmSync(advised!, { recursive: true })
   await ensemble.start(alone, { logger })

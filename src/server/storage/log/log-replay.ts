@@ -4,6 +4,7 @@
  */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Logger } from '../../../base/platform/logger.js'
+import { formatPath } from '../../../base/text/format-path.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { type Disk, inFolder } from '../disk.js'
@@ -121,7 +122,7 @@ export class LogReplay {
     if (next !== undefined && next.zxid > last && !followsOnDisk(next.zxid, last))
       throw this.corrupt(name, at, problem, `a later log continues (${next.name})`)
     logger.warn(
-      { file: inFolder(folder, name), byte: at, last: formatHex(last) },
+      { file: formatPath(inFolder(folder, name)), byte: at, last: formatHex(last) },
       `the log ends with ${problem}, torn by a crash: truncated`,
     )
     disk.truncate(inFolder(folder, name), at)

@@ -9,6 +9,7 @@ import { assert, AssertionError } from '../../../core/assert.js'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Clock } from '../../../base/platform/clock.js'
 import type { Logger } from '../../../base/platform/logger.js'
+import { formatPath } from '../../../base/text/format-path.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
 import { inBackground } from '../background-disk.js'
@@ -226,7 +227,8 @@ export class LogWriter {
       const took = this.runningTime - this.fsyncBeganAt
       onSynced?.(took, records - this.reportedRecords)
       this.reportedRecords = records
-      if (took > syncWarningMs) logger.warn({ file: this.path, ms: Math.round(took) }, 'slow sync of the log')
+      if (took > syncWarningMs)
+        logger.warn({ file: formatPath(this.path), ms: Math.round(took) }, 'slow sync of the log')
       then()
     }
   }
