@@ -163,11 +163,13 @@ for (const { path, text } of cases) {
 }
 
 // The first test runs the linter, because an error at the top level would also end the other files of this process.
-let reported: ReturnType<typeof reports> | undefined
-const errorsOf = (path: string): string[] => (reported ??= reports(files))(path)
+// The promise remembers a failure too, so the other tests don't repeat it.
+let reported: Promise<ReturnType<typeof reports>> | undefined
+const errorsOf = async (path: string): Promise<string[]> =>
+  (await (reported ??= Promise.resolve(files).then(reports)))(path)
 
 for (const { path, text, why } of cases)
-  test(`${why === undefined ? 'allowed' : 'reported'} in ${path}: ${text.split('\n')[0]}`, (t) => {
-    if (why === undefined) t.deepEqual(errorsOf(path), [])
-    else t.regex(errorsOf(path).join('\n'), why)
+  test(`${why === undefined ? 'allowed' : 'reported'} in ${path}: ${text.split('\n')[0]}`, async (t) => {
+    if (why === undefined) t.deepEqual(await errorsOf(path), [])
+    else t.regex((await errorsOf(path)).join('\n'), why)
   })
