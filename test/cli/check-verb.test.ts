@@ -4,6 +4,7 @@ import { atItsBounds } from '../support/at-its-bounds.js'
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { commandWord } from '../../src/base/text/shell-word.js'
 import { engine } from '../../src/check/io/engine.js'
 import { modelsFor } from '../../src/check/model/model-options.js'
 import { InputError } from '../../src/check/model/input-error.js'
@@ -198,10 +199,15 @@ test('a violation exits with 1, is shown and saved, and replays', async (t) => {
     ...['itf.json', 'json', 'md', 'svg', 'txt'].map((form) => `lease-lease-9.${form}`),
     'report.md',
   ])
-  t.regex(
-    output.text(),
-    /\nsaved: npx zoospec replay .*lease-lease-9\.txt\n {7}npx zoospec explore .*lease-9\.txt\nreport: .*report\.md\nverdict: violated, LEASE-9: .*\n {2}npx zoospec replay .*lease-9\.txt\n$/,
-  )
+  const file = commandWord(join(out, 'lease-lease-9.txt'), process.platform)
+  t.deepEqual(output.text().split('\n').slice(-6), [
+    `saved: npx zoospec replay ${file}`,
+    `       npx zoospec explore ${file}`,
+    `report: ${join(out, 'report.md')}`,
+    'verdict: violated, LEASE-9: at most one client works',
+    `  npx zoospec replay ${file}`,
+    '',
+  ])
   const { vars, states } = JSON.parse(readFileSync(join(out, 'lease-lease-9.itf.json'), 'utf8')) as {
     vars: string[]
     states: Record<string, unknown>[]

@@ -3,6 +3,7 @@
  * wait for the verdict, because they matter only if no model has a violation, and then they share one summary.
  */
 import { joinWords } from '../../base/text/join-words.js'
+import { commandWord } from '../../base/text/shell-word.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import { type CoverageSummary, coveredByAll } from '../../check/coverage/coverage.js'
 import type { Verdict } from '../../check/engine/verdict.js'
@@ -159,8 +160,10 @@ export class BriefOutput {
   }
 }
 
-export const formatSaved = (scenario: string): string =>
-  `saved: npx zoospec replay ${scenario}\n       npx zoospec explore ${scenario}\n`
+export function formatSaved(scenario: string): string {
+  const file = commandWord(scenario, process.platform)
+  return `saved: npx zoospec replay ${file}\n       npx zoospec explore ${file}\n`
+}
 
 /** One row for the further models, which have bounds of their own. */
 function listOthers(others: readonly BriefRun[]): readonly SummaryRow[] {

@@ -2,7 +2,7 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { Look } from '../../base/text/colors.js'
 import { duration } from '../../base/text/format-numbers.js'
-import { shellWord } from '../../base/text/shell-word.js'
+import { commandWord } from '../../base/text/shell-word.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
@@ -62,7 +62,7 @@ export function formatVerdict(
     ? `${changed}: the variant differs from the spec`
     : `${violation.rule}: ${violation.name}`
   const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
-  return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
+  return `${head}, ${cause}\n  npx zoospec ${command.map((word) => commandWord(word, process.platform)).join(' ')}\n`
 }
 
 /** A pass must not suggest more than was shown. @param code the exit code, which `--proof` may have raised */

@@ -11,7 +11,7 @@ import {
   type PartReport,
 } from '../../base/shards/part-report.js'
 import { decodeText } from '../../base/text/decode-text.js'
-import { shellWord } from '../../base/text/shell-word.js'
+import { commandWord } from '../../base/text/shell-word.js'
 import { InputError } from '../../check/model/input-error.js'
 import * as flag from '../arguments/flag.js'
 import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
@@ -85,7 +85,9 @@ function reportIn(file: string): PartReport | undefined {
       ? finding
       : {
           ...finding,
-          again: again.replace(/\{dir\}\S*/g, (path) => shellWord(path.replace('{dir}', dirname(file)))),
+          again: again.replace(/\{dir\}\S*/g, (path) =>
+            commandWord(join(dirname(file), path.slice('{dir}'.length)), process.platform),
+          ),
         }
   return { ...value, findings: value.findings.map(here) }
 }

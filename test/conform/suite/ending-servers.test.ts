@@ -1,6 +1,7 @@
 /** Servers that end during a case: the report names the case, and the others are run. */
 // runner: large
 import anyTest, { type ExecutionContext } from 'ava'
+import { commandWord } from '../../../src/base/text/shell-word.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
@@ -154,5 +155,6 @@ inGate(test)('unusual requests come last, and none of several running cases is b
 
 inGate(test)('ordinary cases run before a rarer operation is even tried', async (t) => {
   const text = await reportOn(t, (op) => op === 'whoAmI', ['a: whoAmI', 'a: create /x'], '--without', 'ttl')
-  t.regex(text, / 5 --without ttl,whoAmI\n[^]*1 case passed, 1 failed, 1 not reached/)
+  const without = commandWord('ttl,whoAmI', process.platform)
+  t.regex(text, new RegExp(` 5 --without ${without}\n[^]*1 case passed, 1 failed, 1 not reached`))
 })

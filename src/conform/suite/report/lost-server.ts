@@ -1,4 +1,5 @@
 /** The advice of `terminal-report.ts` after the server under test crashed or hung: the cases in flight, and the command for the next run. */
+import { commandWord } from '../../../base/text/shell-word.js'
 import { findFatalFeatures } from './known-crashes.js'
 import type { Report } from './report.js'
 
@@ -42,7 +43,4 @@ function withFlag(
 }
 
 export const formatCommand = (args: readonly string[]): string =>
-  `npx zoospec conform ${args.map(quote).join(' ')}`
-
-const quote = (word: string): string =>
-  /^[\w.,:=/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+  `npx zoospec conform ${args.map((word) => commandWord(word, process.platform)).join(' ')}`
