@@ -10,7 +10,9 @@ import { fsynced } from '../../../src/server/storage/background-disk.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { Members } from '../../support/members.js'
 import { get } from '../../support/requests.js'
+import { skipUnless } from '../../support/skips.js'
 import { until } from '../../support/until.js'
+import { withSlashes } from '../../support/with-slashes.js'
 import { create, errOf, fill, run, say } from '../keys/keyed-server.js'
 
 type Call = (...args: unknown[]) => unknown
@@ -37,7 +39,7 @@ function freeze(t: ExecutionContext, owner: object, name: string, path = '') {
   const thawed = new Promise<void>((resolve) => (thaw = resolve))
   const frozen = { calls: 0, thaw }
   wrap(t, owner, name, (proceed, [first]) => {
-    if (!String(first).includes(path)) return proceed()
+    if (!withSlashes(String(first)).includes(withSlashes(path))) return proceed()
     frozen.calls++
     return thawed.then(proceed)
   })
@@ -118,7 +120,13 @@ for (const [job, owner, call] of [
     await until('the job hangs', () => frozen.calls > 0)
     await Promise.all([1, 2].map((sid) => members.server(sid).kill()))
     await t.notThrowsAsync(until('it looks for a leader', () => server.state.includes('looking')))
+    // Windows can't remove the directory while the job has a file open.
+    frozen.thaw()
+    await data.directory.housekeeping.idle()
   })
+
+/** The log calls `fsync` only for its directory, and `fdatasync` for its file. */
+const withFolderSync = skipUnless(process.platform !== 'win32', "Windows can't sync a directory", test.serial)
 
 for (const [call, forceSync] of [
   ['open', 'yes'],
@@ -127,7 +135,7 @@ for (const [call, forceSync] of [
   ['write', 'yes'],
   ['write', 'no'],
 ] as const)
-  test.serial(
+  (call === 'fsync' ? withFolderSync : test.serial)(
     `SERVICE-70: a write waits for ${call}, which counts as a stall: forceSync=${forceSync}`,
     async (t) => {
       const startedServer = await run(t, [
