@@ -12,7 +12,13 @@ interface Report {
 }
 
 const trials = outsideMutants.flatMap((mutant) =>
-  Object.entries(mutant.foundBy).map(([suite, [only, rule]]) => ({ mutant, suite, only, rule })),
+  Object.entries(mutant.foundBy).map(([suite, [only, rule, orRule]]) => ({
+    mutant,
+    suite,
+    only,
+    rule,
+    orRule,
+  })),
 )
 
 // These cases need the server's own snapshots or its purge, and must wait for them.
@@ -24,7 +30,7 @@ const all = [
   ...onSlowDisk.map((each) => ({ ...each, snapshotTime: 600 })),
 ]
 
-for (const [declare, { mutant, suite, only, rule, snapshotTime }] of rotate(test.serial, all, 10)) {
+for (const [declare, { mutant, suite, only, rule, orRule, snapshotTime }] of rotate(test.serial, all, 10)) {
   const disk = snapshotTime > 0 ? ', on a slow disk' : ''
   declare(
     `${rule}: conform ${suite === 'peer' ? 'peer' : '--launch'} finds ${mutant.id}${disk}`,
@@ -38,7 +44,8 @@ for (const [declare, { mutant, suite, only, rule, snapshotTime }] of rotate(test
       // A late reaping violates a SHOULD, which fails a run only beside a baseline.
       t.is(code, rule === 'SERVICE-60' ? 0 : 1, text)
       const broken = (JSON.parse(text) as Report).results.filter(({ outcome }) => outcome === 'broken')
-      t.deepEqual([...new Set(broken.map((each) => each.rule))], [rule], text)
+      const named = broken.map((each) => (orRule !== undefined && each.rule === orRule ? rule : each.rule))
+      t.deepEqual([...new Set(named)], [rule], text)
     },
   )
 }

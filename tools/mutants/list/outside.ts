@@ -2,13 +2,14 @@
 import type { Mutant } from '../mutant.js'
 
 export interface OutsideMutant extends Mutant {
-  /** For `conform --launch` and `conform peer`: the `--only` of a case that finds it, and the rule that the report names. */
-  readonly foundBy: Partial<Record<'launch' | 'peer', readonly [only: string, rule: string]>>
+  /** For `conform --launch` and `conform peer`: the `--only` of a case that finds it, and the rules that the report may name. */
+  readonly foundBy: Partial<Record<'launch' | 'peer', readonly [only: string, rule: string, orRule?: string]>>
 }
 
 type MutantEntry = Omit<OutsideMutant, 'rules' | 'tests'>
 
-const rollingCrash = ['begins new logs', 'SERVICE-70'] as const
+/** If the crash comes before the lost write's response, the loss shows only as a gap before a later write of that client. */
+const rollingCrash = ['begins new logs', 'SERVICE-70', 'SERVICE-23'] as const
 const fuzzy = ['while the tree changed', 'FILES-46'] as const
 const overFuzzy = { launch: fuzzy, peer: fuzzy }
 const manyLogs = ['in whichever log', 'BROADCAST-13'] as const
