@@ -31,7 +31,10 @@ async function compare(faults: readonly Fault[], args: readonly string[]) {
   return report(results, [...args, '--details'], more)
 }
 
-const seeds = Array.from({ length: runsWholeLists ? 30 : 1 }, (_, at) => firstSeed(30) + at)
+/** In this server, a watch that fires twice distorts the detected behaviours. */
+const keptSeed = 1022913693
+const drawn = Array.from({ length: runsWholeLists ? 30 : 1 }, (_, at) => firstSeed(30) + at)
+const seeds = new Set([...drawn, ...(runsWholeLists ? [keptSeed] : [])])
 
 for (const seed of seeds)
   test.serial(`the generated server ${seed} passes its baseline until it regresses`, async (t) => {

@@ -45,9 +45,13 @@ export function behavioursOf({ settings, keepsWatchesByMode, isGuarded = false }
 /** What Apache's current release does. */
 const reference: Behaviours = { ...behaviourOf('3.9'), tellsUnreadable: false }
 
+/** A bug in the watches can make these look either way, because the suite detects them by which watches fire or remain. */
+const ofWatchTables: readonly Name[] = ['keepsWatchesByMode', 'findsAnyWatch', 'removesHalves']
+
 /**
  * One result for each behaviour that none of the earlier runs had. Reports of earlier releases record none, and so accept any.
- * @param hasFixes whether problems of the baseline are gone. A change to the behaviour of Apache 3.9 then counts as a part of the fix
+ * @param hasFixes whether problems of the baseline are gone. A change to the behaviour of Apache 3.9, or any change of the
+ * watch tables, then counts as a part of the fix
  */
 export function changedBehaviours(
   suite: Suite,
@@ -59,7 +63,7 @@ export function changedBehaviours(
     const before = earlier.flatMap((each) => each[key] ?? [])
     const value = now[key]
     if (value === undefined || before.length === 0 || before.includes(value)) return []
-    if (hasFixes && value === reference[key]) return []
+    if (hasFixes && (value === reference[key] || ofWatchTables.includes(key))) return []
     const name = headings[key]
     const of = headingOf({ name, rules: [name.split(': ')[0]!], file: 'src/conform/suite/target/probe.ts' })
     const text = `${name}: ${wordOf(before[0]!)} in the baseline, ${wordOf(value)} now`
