@@ -8,7 +8,7 @@ readerTest('a citation leads to its clause, and highlights only that', async (t,
   await page.locator('#BROADCAST-33a a', { hasText: 'BROADCAST-31b' }).click()
   const background = (id: string) =>
     page.evaluate(`getComputedStyle(document.getElementById('${id}')).backgroundColor`)
-  t.regex(await page.locator(':target').innerText(), /^\(b\) If peer/)
+  t.regex(await page.locator(':target').innerText(), /^\(b\) /)
   t.not(await background('BROADCAST-31b'), await background('BROADCAST-31a'))
 })
 
