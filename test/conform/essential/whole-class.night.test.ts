@@ -21,7 +21,7 @@ async function expectConformant(t: ExecutionContext, command: string): Promise<v
     '--reply-timeout',
     '30',
   )
-  t.regex(text, /^\d+ of \d+ Essential cases passed; the class Essential is conformant$/m)
+  t.regex(text, /the class Essential is conformant$/m)
   t.is(code, 0, text)
 }
 

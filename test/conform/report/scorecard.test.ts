@@ -8,7 +8,7 @@ import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { clauseOf } from '../../../src/conform/suite/oracle/clauses.js'
 import { lostServer } from '../../../src/conform/suite/outage-results.js'
-import type { Result } from '../../../src/conform/suite/result.js'
+import { otherFiles, type Result } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { outage } from '../../../src/conform/suite/target/target-servers.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
@@ -133,3 +133,8 @@ inGate(test)(
     )
   },
 )
+
+test('a conformant class says how many of its optional cases did not run', (t) => {
+  const { text } = run([...passed, isSkipped('TREE-41: on other files', otherFiles)])
+  t.regex(text, /^1 of 2 Essential cases passed, and 1 optional .*conformant$/m)
+})

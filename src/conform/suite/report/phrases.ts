@@ -1,5 +1,5 @@
 /** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
-import { numbered } from '../../../base/text/format-numbers.js'
+import { amount, numbered } from '../../../base/text/format-numbers.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { notOffered } from '../result.js'
 import { scoreClasses } from './class-scores.js'
@@ -35,8 +35,9 @@ export function formatEssential(report: Report): readonly string[] {
   const score = findEssential(report)
   if (score === undefined) return []
   const { verdict, passed, failed, notRun, missing } = score
-  const counts = `${passed} of ${numbered(passed + failed + notRun, 'Essential case')} passed`
-  if (missing.length === 0) return [`${counts}; the class Essential is ${verdict}`]
+  const counts = `${amount(passed)} of ${numbered(passed + failed + notRun, 'Essential case')} passed`
+  const optional = notRun === 0 ? '' : `, and ${numbered(notRun, 'optional one')} did not run`
+  if (missing.length === 0) return [`${counts}${optional}; the class Essential is ${verdict}`]
   const sum = (gaps: typeof missing) => gaps.reduce((all, { cases = 0 }) => all + cases, 0)
   const prevented = sum(missing.filter(({ remedy }) => remedy === undefined))
   const runnable = sum(missing) - prevented
