@@ -80,7 +80,7 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
               (steps.length === 0
                 ? page.hint
                 : 'The start. Next →, or the arrow key, shows the first step.')}{' '}
-            <RuleLinks rules={steps[at - 1]?.rules ?? []} isExplained />
+            <RuleLinks rules={steps[at - 1]?.rules ?? []} />
           </p>
           {page.children}
         </section>
