@@ -266,5 +266,7 @@ export const treeMutants: readonly Mutant[] = [
     find: 'this.changed(path, 1, dataLength);',
     replace: 'this.changed(path, 1, this.nodes.get(path).dataLength);',
     rules: ['TREE-94'],
+    unseen:
+      'it shows only under a quota on /zookeeper itself, whose counts would include the znodes of all other cases',
   },
 ]
