@@ -84,7 +84,7 @@ test('a page of rules has its first paragraph before any drawing, and the treeâ€
 
 test('a rule shows its deviation once', (t) => {
   const [rule] = /<section class="rule" id="SESSION-31"[^]*?<\/section>/.exec(pages.get('session.html')!)!
-  t.is(rule.match(/after a pause/gi)?.length, 1)
+  t.is(rule.match(/Deviation:/g)?.length, 1)
 })
 
 test('a deviationâ€™s issue is a link, below its rule and in the lists', (t) => {

@@ -158,7 +158,7 @@ readerTest('a rule is found by a word of its text, and opened', async (t, { go, 
   await page.locator('.found a').first().waitFor()
   await page.keyboard.press('Enter')
   await page.waitForURL(/session\.html#SESSION-12$/)
-  t.regex(await page.locator('#SESSION-12').innerText(), /number its sessions consecutively/)
+  t.regex(await page.locator('#SESSION-12').innerText(), /^SESSION-12\b[^]*consecutive/)
 })
 
 readerTest(
