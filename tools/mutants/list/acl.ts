@@ -123,6 +123,7 @@ export const aclMutants: readonly Mutant[] = [
     replace: '.time()) ?? openAcl',
     rules: ['ACL-25'],
     tests: ['dist/test/server/storage/unknown-acls.test.js'],
+    unseen: 'it takes a snapshot that lacks an ACL which no log supplies, and no case writes such files',
   },
   {
     id: 'address-block-reversed',

@@ -145,6 +145,7 @@ export const watcherMutants: readonly Mutant[] = [
     find: 'this.findsAnyWatch && type',
     replace: 'type',
     rules: ['WATCHER-53'],
+    unseen: 'WATCHER-53 allows this for programs of 3.8, and the server does it by default',
   },
   {
     id: 'set-watches-misses-changed-data',
@@ -180,6 +181,8 @@ export const watcherMutants: readonly Mutant[] = [
     find: 'this.encode(event, -1n, acl)',
     replace: 'this.encode(event, -1n, undefined)',
     rules: ['WATCHER-67'],
+    unseen:
+      'earlier releases of Apache behave like this, so only a run with `--release` or a baseline fails it',
   },
   {
     id: 'watches-outlive-the-connection',

@@ -6,7 +6,7 @@ import { type Case, isBuiltIn } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
-export const currentEdition = 9
+export const currentEdition = 10
 
 const inMulti = (ops: readonly string[]) => ops.map((op) => `multi ${op}`)
 const creations = ['create', 'create2', 'createContainer', 'createTTL']
@@ -201,6 +201,7 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       ...withKinds('KIND refuses a client without READ', ['getData', 'getChildren', 'getChildren2']),
     ],
   ],
+  [10, ["a network that ends within a byte compares that byte's leading bits"]],
 ])
 
 /** The first edition that has a case. A user's own case could run in every edition. */
