@@ -65,6 +65,7 @@ export const serviceMutants: readonly Mutant[] = [
     find: 'return this.parts.reconfigEnabled ? undefined : ErrorCode.ReconfigDisabled;',
     replace: 'return ErrorCode.Unimplemented;',
     rules: ['SERVICE-36'],
+    unseen: 'the suite takes this response for a missing feature, and skips the cases of `reconfig`',
   },
   {
     id: 'malformed-record-closes-the-connection',
@@ -107,6 +108,7 @@ export const serviceMutants: readonly Mutant[] = [
     find: 'const notification = { zxid, event };',
     replace: 'const notification = { zxid: -1n, event };',
     rules: ['SERVICE-46', 'WIRE-35'],
+    unseen: 'Apache 3.8 behaves like this, so only a run with `--release 3.9` or a baseline fails it',
   },
   {
     id: 'create2-shows-the-parent',
