@@ -27,6 +27,6 @@ for (const [declare, id] of [...rotate(test.serial, small, 20), ...large.map((ea
     const { rule } = readCounterexampleFile(`docs/bugs/${id}.txt`).violation
     const { code, stdout, stderr } = await reproduce(id)
     t.is(code, 1, stderr)
-    t.regex(stdout, new RegExp(`^verdict on ${id}: violated(, ${rule}:|\n  upgrade: .*\\(${rule} in )`, 'm'))
+    t.regex(stdout, new RegExp(`^verdict on ${id}: violated(, ${rule}:|\n  upgrade: .*\n  details: .*\\(${rule} in )`, 'm'))
     t.notRegex(stdout, /^failed/m)
   })
