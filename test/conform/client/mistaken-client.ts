@@ -172,7 +172,7 @@ const mistakes: Readonly<Record<string, () => void>> = {
   'proves its identity once': () =>
     change(SessionConnection, 'setWatches', function (setWatches) {
       setWatches()
-      this['options'] = { ...(this['options'] as object), identities: [] }
+      this['identities'] = []
     }),
   'throws at an unknown error': () =>
     change(RequestQueue, 'answer', function (answer, reply) {
@@ -261,7 +261,7 @@ const mistakes: Readonly<Record<string, () => void>> = {
     }),
   'continues without an identity that was refused': () =>
     change(SessionConnection, 'refused', function () {
-      this['options'] = { ...(this['options'] as object), identities: [] }
+      this['identities'] = []
       this['login'] = new ServerLogin(undefined, this as never)
     }),
   'sends requests while it authenticates': () =>
