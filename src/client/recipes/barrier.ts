@@ -126,14 +126,30 @@ async function leave(
   const { signal } = session
   try {
     await znode.remove(childOf(folder, own))
-    for await (const children of client.watchChildren(folder, { signal })) {
-      if (!children?.includes(gate)) break // BARRIER-21
-      const empty = emptyGate(children)
-      if (empty !== undefined) await tryDelete(client, childOf(folder, empty), session)
+    // Each attempt is followed by a new read, because a lost deletion may cause no change that a watch would report.
+    for (;;) {
+      const empty = await whenEmpty(client, folder, gate, signal)
+      if (empty === undefined) return
+      await tryDelete(client, childOf(folder, empty), session)
     }
   } catch (error) {
     if (!signal.aborted) throw error
   }
+}
+
+/** BARRIER-21, BARRIER-22: watches until some gate is empty, and returns it. Returns undefined once the client's own gate is gone. */
+async function whenEmpty(
+  client: RecipeClient,
+  folder: string,
+  gate: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  for await (const children of client.watchChildren(folder, { signal })) {
+    if (!children?.includes(gate)) break
+    const empty = emptyGate(children)
+    if (empty !== undefined) return empty
+  }
+  return undefined
 }
 
 /** BARRIER-13: a client may have opened a gate before it stopped waiting. */

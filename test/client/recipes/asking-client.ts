@@ -8,7 +8,7 @@ import type {
   VersionedCall,
 } from '../../../src/client/client-types.js'
 import { onAbort } from '../../../src/client/or-aborted.js'
-import { ZooKeeperError } from '../../../src/client/zookeeper-error.js'
+import { hasCode, ZooKeeperError } from '../../../src/client/zookeeper-error.js'
 import type { Change, Request, SeenZnode } from '../../../spec/recipes/request.js'
 import { zero } from '../../../spec/recipes/znodes.js'
 
@@ -198,7 +198,7 @@ export class AskingClient {
     return this.ask('change', call)
   }
 
-  /** What the code changes itself while it is busy with a value is a change, too. */
+  /** The code's own write during the loop's body is a change too, unless its response is lost: then it may have changed nothing. */
   private async *watch(read: () => Promise<unknown>, call?: Call) {
     for (;;) {
       const found = await read()
@@ -230,11 +230,13 @@ export class AskingClient {
   private ask(request: Request, { signal }: Call = {}): Promise<unknown> {
     signal?.throwIfAborted()
     return new Promise((resolve, reject) => {
-      const settle = (outcome: unknown): void =>
-        outcome instanceof Error ? reject(outcome) : resolve(outcome)
+      const settle = (outcome: unknown): void => {
+        if (!isRead(request) && !hasCode(outcome, 'ConnectionLoss')) this.writes++
+        if (outcome instanceof Error) reject(outcome)
+        else resolve(outcome)
+      }
       const pendingRequest: PendingRequest = { request, isAwaited: true, settle }
       this.waiting.push(pendingRequest)
-      if (!isRead(request)) this.writes++
       if (signal === undefined) return
       onAbort(signal, () => {
         reject(signal.reason as Error)

@@ -4,6 +4,7 @@ import { enterBarrier } from '../../../src/client/recipes/barrier.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { Relay } from '../../support/relay.js'
 
 test('BARRIER-11, BARRIER-21: clients get in and out together, three times', async (t) => {
   await using server = await startServer()
@@ -68,5 +69,27 @@ test('BARRIER-22: the gate of a group whose sessions have all ended goes with th
   await client.create('/start/x-member-', '', { ephemeral: true, sequential: true })
   await client.delete('/start/x-member-0000000001')
   await (await client.barrier('/start', 1)).release()
+  t.deepEqual((await client.getChildren('/start')).children, [])
+})
+
+test('BARRIER-22, BARRIER-32: a client deletes the empty gate again if the request is lost', async (t) => {
+  await using server = await startServer()
+  await using relay = await Relay.to(server.port)
+  await using client = await connect(relay.address)
+  let gateDeletions = 0
+  const losesFirstDeletion = new Proxy(client, {
+    get(target, name) {
+      if (name === 'delete')
+        return (path: string) => {
+          if (path.includes('/gate-') && ++gateDeletions === 1) void relay.lose('everything', 20)
+          return target.delete(path)
+        }
+      const value = Reflect.get(target, name) as unknown
+      return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+  const place = await enterBarrier(losesFirstDeletion as unknown as RecipeClient, '/start', 1, () => 'a')
+  await place.release({ signal: AbortSignal.timeout(10_000) })
+  t.is(gateDeletions, 2)
   t.deepEqual((await client.getChildren('/start')).children, [])
 })
