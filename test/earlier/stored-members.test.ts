@@ -1,6 +1,6 @@
 /**
- * The stored members of 94b87f46 open without an override. Server 1 of `grown` began alone, and reconfigs added two servers. The
- * others are copies of its folder, which that version started at other addresses by itself.
+ * The stored members of earlier releases open without an override. Server 1 of `grown` began alone, and reconfigs added two servers.
+ * The others are copies of its directory, started at other addresses: 94b87f46 did that by itself, and 45775178 with an override.
  */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,17 +12,21 @@ import { readConfig } from '../../src/server/config/read-config.js'
 import { listsOnDisk } from '../../src/server/io/disk/configuration-files.js'
 import { temporaryFolder } from '../support/folders.js'
 
-const pins = 'test/earlier/files/94b87f46/members'
 const read = (file: string) => readFileSync(file, 'utf8')
-const storedIn = (name: string) => readConfigText(read(join(pins, name, 'ensemble.active')), name)
-/** Every copy still has the original's last reconfig in its log. */
-const logged = storedIn('grown')
+const pinsOf = (release: string) => `test/earlier/files/${release}/members`
+const directories = ['94b87f46', '45775178'].flatMap((release) =>
+  readdirSync(pinsOf(release)).map((name) => ({ release, name })),
+)
 
-for (const name of readdirSync(pins)) {
+for (const { release, name } of directories) {
+  const pins = pinsOf(release)
+  const storedIn = (each: string) => readConfigText(read(join(pins, each, 'ensemble.active')), each)
+  // Every copy still has the original's last reconfig in its log.
+  const logged = storedIn('grown')
   const dynamic = readdirSync(join(pins, name)).find((file) => file.startsWith('zoo.cfg.dynamic'))
   for (const kept of new Set([undefined, dynamic]))
     for (const reconfigEnabled of [true, false])
-      test(`RECONFIGURATION-52: ${name} of 94b87f46 keeps its members, with ${kept ?? 'its first list'} and reconfigEnabled=${reconfigEnabled}`, (t) => {
+      test(`RECONFIGURATION-52: ${name} of ${release} keeps its members, with ${kept ?? 'its first list'} and reconfigEnabled=${reconfigEnabled}`, (t) => {
         const dataDir = temporaryFolder(t)
         cpSync(join(pins, name), dataDir, { recursive: true })
         const file = join(dataDir, 'zoo.cfg')
