@@ -18,11 +18,14 @@ const formatReleases = ({ observed, read, fixed }: ApacheBug): string =>
 const linkIssues = ({ issues }: ApacheBug): readonly string[] =>
   issues.map((issue) => `[${issue}](${issueAddress(issue)})`)
 
-/** Without a section of the findings, the film's variant has the details. */
-function linkDetails({ film, section }: ApacheBug): readonly string[] {
-  const variant = /^bugs\/(.+)\.txt$/.exec(film ?? '')?.[1]
+/** Without a section of the findings, the animation's variant has the details. */
+function linkDetails({ animation, section }: ApacheBug): readonly string[] {
+  const variant = /^bugs\/(.+)\.txt$/.exec(animation ?? '')?.[1]
   const details = section ? `findings.md#${section}` : variant && `../spec/variants/README.md#${variant}`
-  return [...(film ? [`[Play the animation](${film})`] : []), ...(details ? [`[Details](${details})`] : [])]
+  return [
+    ...(animation ? [`[Play the animation](${animation})`] : []),
+    ...(details ? [`[Details](${details})`] : []),
+  ]
 }
 
 /** @param heading the marks of its heading, such as `###` */

@@ -47,6 +47,6 @@ ${formatLosses(losses.filter((bug) => !isOpen(bug)))}
 const formatLosses = (bugs: readonly ApacheBug[]): string => bugs.map(formatLoss).join('\n\n')
 
 function formatLoss(bug: ApacheBug): string {
-  const anchor = earlierAnchors[bug.film ?? '']
+  const anchor = earlierAnchors[bug.animation ?? '']
   return `${anchor === undefined ? '' : `${formatAnchor(anchor)}\n\n`}${formatBug(bug, '####')}`
 }

@@ -16,7 +16,7 @@ interface NoteFields {
   /** The first release with the fix, of each line that has one. */
   readonly fixed: readonly string[]
   /** A counterexample's path in `docs/`. */
-  readonly film: string | undefined
+  readonly animation: string | undefined
   readonly advice: string | undefined
 }
 
@@ -55,7 +55,7 @@ const fieldsPattern = new RegExp(
     ` Code: ${listPattern(/`(?:[A-Z]\w+\.)+[a-z]\w+`/)}\\.`,
     /(?: Bug: ([^.]+)\.)?/.source,
     `(?: Fixed: ${releases}\\.)?`,
-    /(?: Film: docs\/([\w/-]+\.txt)\.)?/.source,
+    /(?: Animation: docs\/([\w/-]+\.txt)\.)?/.source,
     /(?: Advice: ([^:]+\.))?$/.source,
   ].join(''),
 )
@@ -87,7 +87,7 @@ export function parseDeviations(rule: WrittenRule): readonly DeviationNote[] {
 function parseFields(id: string, line: string, isWithheld: boolean): NoteFields {
   const mismatch = (expected: string) =>
     new Error(`${id}: expected ${expected} (spec/README.md#notes-on-deviations), found "${line}"`)
-  const [, harm = 'withheld', code, bug, fixed, film, advice] = fieldsPattern.exec(line) ?? []
+  const [, harm = 'withheld', code, bug, fixed, animation, advice] = fieldsPattern.exec(line) ?? []
   if (isWithheld) {
     if (line !== '') throw mismatch('no second line in a withheld note')
   } else if (code === undefined) throw mismatch('a second line "Harm: HARM. Code: `Class.method`."')
@@ -99,7 +99,7 @@ function parseFields(id: string, line: string, isWithheld: boolean): NoteFields 
     code: split(code?.replaceAll('`', '')),
     bug,
     fixed: split(fixed),
-    film,
+    animation,
     advice,
   }
 }

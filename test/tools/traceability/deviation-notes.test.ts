@@ -20,7 +20,7 @@ const listBugs = () => groupBugs([...rules().values()].flatMap(parseDeviations))
 test('a deviation note has its evidence and its fields', (t) => {
   const evidence = 'Observed in 3.8.0, 3.8.7; read in 3.9.5; ZOOKEEPER-1, CVE-2-3; docs/findings.md#lamps'
   const fields =
-    'Harm: unavailable. Code: `Lamp.run`, `Lamp.Bulb.glow`. Bug: Flicker. Fixed: 3.9.6. Film: docs/bugs/lamp.txt. Advice: Wait. Retry.'
+    'Harm: unavailable. Code: `Lamp.run`, `Lamp.Bulb.glow`. Bug: Flicker. Fixed: 3.9.6. Animation: docs/bugs/lamp.txt. Advice: Wait. Retry.'
   t.deepEqual(parse(`Deviation: (a, b) It blinks (often). (${evidence})\n> ${fields}`), [
     {
       rule: 'LAMP-1',
@@ -33,7 +33,7 @@ test('a deviation note has its evidence and its fields', (t) => {
       code: ['Lamp.run', 'Lamp.Bulb.glow'],
       bug: 'Flicker',
       fixed: ['3.9.6'],
-      film: 'bugs/lamp.txt',
+      animation: 'bugs/lamp.txt',
       advice: 'Wait. Retry.',
     },
   ])
@@ -114,9 +114,9 @@ test('the guides for operators have the losses by reconfig that runs have shown'
   }
 })
 
-test('a bug’s film exists, and the post-mortem knows the same fixes', (t) => {
-  for (const { name, film, issues, fixed } of listBugs()) {
-    t.true(film === undefined || existsSync(`docs/${film}`), name)
+test('a bug’s animation exists, and the post-mortem knows the same fixes', (t) => {
+  for (const { name, animation, issues, fixed } of listBugs()) {
+    t.true(animation === undefined || existsSync(`docs/${animation}`), name)
     for (const { id, fixedIn } of Object.values(knownBugs))
       if (issues.includes(id)) t.deepEqual(fixedIn, fixed, id)
   }
