@@ -116,6 +116,17 @@ test.serial(
   },
 )
 
+test.serial(
+  'RECONFIGURATION-52: the others reach a sole voter again once the operator has replaced its wildcard address',
+  async (t) => {
+    const wildcard = edit(4000, 1, { list: 'alone', spelling: 'wildcard' })
+    t.like(await runSchedule(scripted(3, reconfigure(2000, [1], [2]), wildcard)), {
+      violation: undefined,
+      operator: { 'return to a static list': 1, 'override of a server that lags': 3 },
+    })
+  },
+)
+
 test.serial('RECONFIGURATION-56: a copy with wildcards and an empty server serves on its own', async (t) => {
   const schedule = scripted(1, ...grow, copy(3000, { from: [1, 2], files: 'folder', list: 'wildcard' }))
   t.like(await runSchedule(schedule), {

@@ -12,6 +12,7 @@ import {
   verifierOf,
   versionOf,
 } from '../../server/config/ensemble-config.js'
+import { isWildcard } from '../../server/ensemble/compare-lists.js'
 import { machineOf } from './addresses.js'
 import { parseLines } from './config-file.js'
 import { chooseList, isChosen, readStored } from './data-folder.js'
@@ -119,15 +120,16 @@ export class Operator {
 
   /**
    * RECONFIGURATION-50: servers with static lists don't pass them on. So the operator gives the members to a server that has
-   * missed a change, or that lists itself at a wrong address.
+   * missed a change, or that lists itself at a wrong address. That includes a sole voter which serves, but tells the others to
+   * connect to its wildcard address.
    */
   updateStragglers(): void {
     const { members, active } = this.ensemble
     if (!active.hasStaticLists) return
     for (const member of members) {
       const { server, kept, zooCfg, disk } = member
-      if (server?.isStarted !== true || server.core !== undefined || this.isCurrent(member, kept.active))
-        continue
+      if (server?.isStarted !== true || this.isCurrent(member, kept.active)) continue
+      if (server.core !== undefined && !advertisesWildcard(member)) continue
       // A later reconfig may still be committed.
       if (readStored(disk).some((list) => isFromReconfig(list) && versionOf(list) > active.lastReconfig))
         continue
@@ -220,4 +222,10 @@ export class Operator {
   private count(what: string): void {
     this.counts[what] = (this.counts[what] ?? 0) + 1
   }
+}
+
+/** BROADCAST-101: the others adopt a list once its leader has given it a version. */
+function advertisesWildcard({ sid, kept }: SimulatedMember): boolean {
+  const own = kept.active.members.get(sid)
+  return own !== undefined && isWildcard(own) && versionOf(kept.active) > 0n
 }
