@@ -97,9 +97,11 @@ export const decide: Decide = (sid, written, folder) => {
     (reconfigEnabled && (isSoleVoter || namesAnother(sid, ours, [...earlier, ...data])))
   const votesOnlyInLog = logged !== undefined && votes(logged) && !votes(kept)
   const addsVoters = !reconfigEnabled && isSoleVoter && !votesAlone(listed)
-  const mayBeReplaced =
-    logged !== undefined && epochOf(logged.version) < currentEpoch && !hasListedVoters(logged)
-  const isDoubtful = votesOnlyInLog || (listed.version === 0 && (addsVoters || mayBeReplaced))
+  const mayBeActive =
+    logged !== undefined &&
+    !hasListedVoters(logged) &&
+    (epochOf(logged.version) < currentEpoch || !hasListedVoters(kept))
+  const isDoubtful = votesOnlyInLog || (listed.version === 0 && (addsVoters || mayBeActive))
   if (ownsData && (ownsStored || stored.length === 0) && isOutdated && !isDoubtful)
     return keep('stored', kept, written, folder)
 

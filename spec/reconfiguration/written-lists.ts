@@ -1,9 +1,9 @@
 /** What an operator may write into `zoo.cfg` in `restarting-network.ts`. The exceptions of RECONFIGURATION-56 are the only limits. */
 import type { Configuration } from '../broadcast/broadcast-types.js'
-import { formatZxid, type Sid } from '../broadcast/zxid.js'
+import { formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { formatMembers } from '../ensemble/format-ensemble.js'
 import { subsets } from '../notation/subsets.js'
-import { type Address, addressIn, type List } from './compare-lists.js'
+import { type Address, addressIn, hasSameLines, type List } from './compare-lists.js'
 import { allOf } from './procedure.js'
 import { type Folder, isFromReconfig, type Written } from './starting-lists.js'
 
@@ -60,6 +60,10 @@ export const untouched = ({ folder }: Stopped): Found => ({
 const storesReconfig = ({ active, pending, overridden }: Folder): boolean =>
   isFromReconfig(active) || (isFromReconfig(pending) && overridden === 0)
 
+/** The version under which the ensemble has committed the active list. A server that took it from `zoo.cfg` knows it only as version 0. */
+const findActiveVersion = ({ folder: { active }, committed }: Stopped): Zxid =>
+  active.version || (committed.find((list) => hasSameLines(list, active))?.version ?? 0)
+
 /** Every other `zoo.cfg`. @param isCareless whether the operator ignores the first two exceptions */
 export function edits(stopped: Stopped, isCareless: boolean): readonly Found[] {
   const { sid, all, folder, committed } = stopped
@@ -74,8 +78,11 @@ export function edits(stopped: Stopped, isCareless: boolean): readonly Found[] {
       (list) => ({ ...list, version }),
     ),
   )
-  // RECONFIGURATION-56, exception 1
-  const listed = storesReconfig(folder) || isCareless ? [...respelled, ...dynamic, ...committed] : []
+  // RECONFIGURATION-56, exception 1: without the version of its active list, a server takes an outdated file for a later one.
+  const files = committed.filter(
+    ({ version }) => version < active.version || version >= findActiveVersion(stopped) || isCareless,
+  )
+  const listed = storesReconfig(folder) || isCareless ? [...respelled, ...dynamic, ...files] : []
   // The model doesn't record the server's earlier lists: it may remember any list that it gets.
   const own = listed.flatMap(withEitherKey).flatMap((written) => [
     { written, folder },
@@ -85,21 +92,28 @@ export function edits(stopped: Stopped, isCareless: boolean): readonly Found[] {
 }
 
 /** Apache leaves the stored lists as they were, if there were any. */
-function afterApache({ sid, folder, committed }: Stopped, isCareless: boolean): readonly Found[] {
-  const { active, logged } = folder
+function afterApache(stopped: Stopped, isCareless: boolean): readonly Found[] {
+  const { sid, folder, committed } = stopped
+  const { logged } = folder
   if (logged === undefined || !storesReconfig(folder)) return []
+  const activeVersion = findActiveVersion(stopped)
   // RECONFIGURATION-56, exception 1
-  const files = committed.filter(({ version }) => version >= active.version || isCareless)
+  const files = committed.filter(({ version }) => version >= activeVersion || isCareless)
   const written = [...files, ...files.map((list) => ({ ...list, version: 0 }))]
     .filter((list) => list.version > 0 || allOf(list).includes(sid))
     .flatMap(withEitherKey)
-  const stale = [undefined, ...committed.filter(({ version }) => version < active.version)]
-  return stale.flatMap((list) =>
-    written.map((each) => ({
-      written: each,
-      folder: { active: list, earlier: [], overridden: 0, wasEnabled: list !== undefined, logged },
-      isApaches: true,
-    })),
+  const stale = committed
+    .filter(({ version }) => version < activeVersion)
+    .flatMap((list, at) => [undefined, committed[at + 1]].map((pending) => ({ active: list, pending })))
+  return [undefined, ...stale].flatMap((stored) =>
+    written
+      // RECONFIGURATION-56, exception 1: if Apache took over during a reconfig, only its dynamic file shows the outcome.
+      .filter(({ listed }) => stored?.pending === undefined || listed.version > 0 || isCareless)
+      .map((each) => ({
+        written: each,
+        folder: { ...stored, earlier: [], overridden: 0, wasEnabled: stored !== undefined, logged },
+        isApaches: true,
+      })),
   )
 }
 
@@ -127,10 +141,11 @@ export function copies({ sid, all, folder, committed }: Stopped): readonly Found
 export function formatFound({ written: { listed, reconfigEnabled }, folder, isApaches }: Found): string {
   const odd = allOf(listed).filter((sid) => addressIn(listed, sid) !== 'usual')
   const stored = folder.active === undefined ? 'no list' : formatMembers(folder.active)
+  const pending = folder.pending === undefined ? '' : ` and ${formatMembers(folder.pending)} pending`
   return [
     formatMembers(listed) + (listed.version === 0 ? '' : ` of version ${formatZxid(listed.version)}`),
     ...odd.map((sid) => `a ${addressIn(listed, sid)} address for ${sid}`),
     ...(reconfigEnabled ? [] : ['no reconfigEnabled']),
-    ...(isApaches ? [`on Apache’s log with ${stored} stored`] : []),
+    ...(isApaches ? [`on Apache’s log with ${stored} stored${pending}`] : []),
   ].join(', ')
 }

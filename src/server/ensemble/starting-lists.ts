@@ -150,10 +150,13 @@ function decideAfterReconfig(found: FoundLists, data: DataLists): StartingLists 
   const hidesLog = logged !== undefined && votes(sid, logged) && !votes(sid, kept)
   // Without reconfig the added servers would never get a vote, so every write would depend on one disk.
   const addsVoters = !reconfigEnabled && isSoleVoter && !votesAlone(sid, listed)
-  // Apache has had a leader since that reconfig, perhaps after a restart with the voters of `zoo.cfg`.
-  const mayBeReplaced =
-    logged !== undefined && epochOf(versionOf(logged)) < currentEpoch && !hasListedVoters(logged)
-  const isDoubtful = hidesLog || (!hasVersion && (addsVoters || mayBeReplaced))
+  // The voters of `zoo.cfg` may be the ensemble's although the data lacks them. Apache may have restarted with them after the
+  // logged reconfig, or have activated them between the stored list and that reconfig, which may be uncommitted.
+  const mayBeActive =
+    logged !== undefined &&
+    !hasListedVoters(logged) &&
+    (epochOf(versionOf(logged)) < currentEpoch || !hasListedVoters(kept))
+  const isDoubtful = hidesLog || (!hasVersion && (addsVoters || mayBeActive))
   if (!isOutdated || (stored.length > 0 && !isStoredOwn) || isDoubtful) return otherwise
   // RECONFIGURATION-57: a copy on a machine that the ensemble has left can't listen on the stored address.
   const mayMove = namesOtherServer(sid, ours, all) && !movesWithTooMany(sid, findMoved(listed, all), kept)

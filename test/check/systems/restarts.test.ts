@@ -16,7 +16,7 @@ import { atNight } from '../../support/skips.js'
 
 /** One server grows to three. @returns the violated rule and its name, or the verdict */
 async function growing(
-  given: Partial<OperatorBounds> & { epochs?: number; crashes?: number },
+  given: Partial<OperatorBounds> & { epochs?: number; crashes?: number; undone?: boolean },
   decideLists = decide,
 ): Promise<string> {
   const bounds = { servers: 1, joining: 2, leaving: 0, ...given }
@@ -39,6 +39,16 @@ test('RECONFIGURATION-56: so does a server that takes a list without a stored ad
       ? decide(sid, written, folder)
       : override('chosen', written, folder)
   t.is(await growing({ edits: 1 }, guessing), split)
+})
+
+test('RECONFIGURATION-56: so does a server that keeps a stored list which Apache has replaced', async (t) => {
+  const keeping: Decide = (sid, written, folder) => {
+    const { listed } = written
+    const isUsual = allOf(listed).every((each) => addressIn(listed, each) === 'usual')
+    const ignoresZooCfg = isUsual && listed.version === 0 && written.reconfigEnabled && folder.active
+    return decide(sid, ignoresZooCfg ? { ...written, listed: folder.active } : written, folder)
+  }
+  t.regex(await growing({ edits: 1, undone: true, epochs: 2 }, keeping), /^BROADCAST-70 /)
 })
 
 atNight(test)(

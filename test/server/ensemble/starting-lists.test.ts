@@ -84,7 +84,7 @@ const examples: readonly (readonly [row: string, title: string, found: Found, ac
   ['stored', 'the key is removed during a change', { ...grown, pending: '1 2 @1.6', listed: '1 2 3', key: 'removed' }, '1 2 3 @1.5', '1 2 @1.6'],
   ['stored', 'a read-only dynamic file', { ...grown, listed: '1 2 @1.2' }, '1 2 3 @1.5'],
   ['stored', 'a dynamic file from which voters are deleted', { ...grown, listed: '1 2 @1.5' }, '1 2 3 @1.5'],
-  ['stored', 'a reconfig under Apache', { ...grown, logged: '1 2 4 @2.1', listed: '1' }, '1 2 3 @1.5', '1 2 4 @2.1'],
+  ['stored', 'a reconfig under Apache', { ...grown, logged: '1 2 4 @2.1', listed: '1 2 3' }, '1 2 3 @1.5', '1 2 4 @2.1'],
   ['stored', 'a template that is ahead', { ...grown, listed: '1 2 3 4 5' }, '1 2 3 @1.5'],
   ['stored', 'a template that has the pending list', { ...grown, pending: '1 @1.6', logged: '1 @1.6', listed: '1' }, '1 2 3 @1.5', '1 @1.6'],
   ['stored', 'a longer template with names', { active: '1x 2x @1.5', earlier: ['1 2'], listed: '1 2 3' }, '1x 2x @1.5'],
@@ -127,6 +127,9 @@ const examples: readonly (readonly [row: string, title: string, found: Found, ac
   ['contradicted', 'one of two voters lists only itself', { active: '1 @1.5', pending: '1 2 @1.6', listed: '1w' }],
   ['contradicted', 'a restart under Apache may have replaced a logged reconfig', { logged: '1 2 4 @1.5', currentEpoch: 2, listed: '1 2 3' }],
   ['contradicted', 'the same after a return to Apache', { ...grown, logged: '1 2 4 @2.1', currentEpoch: 3, listed: '1' }],
+  ['contradicted', 'Apache may have activated the listed voters before its last reconfig', { active: '1 @1.0', logged: '1 @1.6', listed: '1 2 3' }],
+  ['contradicted', 'the same, if those voters were pending', { active: '1 @1.0', pending: '1 2 3 @1.5', logged: '1 @1.6', listed: '1 2 3' }],
+  ['contradicted', 'the same, if the server had those voters before', { active: '1 2 3 @1.4', earlier: ['1 4 5'], logged: '1 2 3 @1.6', listed: '1 4 5' }],
 ]
 
 for (const [row, title, found, active, pending] of examples)
