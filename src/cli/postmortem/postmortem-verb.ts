@@ -67,8 +67,12 @@ export async function main(args: readonly string[], output: Output = terminal())
   return isLive ? ofRunning(positional, flags, output) : ofFiles(positional, flags, output)
 }
 
-const asJson = (value: unknown): string =>
-  `${JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? formatHex(each) : each), 2)}\n`
+/** @param shown changes each string before JSON escapes it, which doubles the backslashes of a Windows path */
+function asJson(value: unknown, shown = (text: string) => text): string {
+  const replace = (_: string, each: unknown) =>
+    typeof each === 'bigint' ? formatHex(each) : typeof each === 'string' ? shown(each) : each
+  return `${JSON.stringify(value, replace, 2)}\n`
+}
 
 async function ofRunning(positional: readonly string[], flags: Flags, output: Output): Promise<number> {
   const addresses = [...new Set(positional.flatMap((each) => each.split(',')))].map((name) => ({
@@ -112,7 +116,7 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
     const undo = unpacker.hasUnpacked &&
       story?.undo && { ...story.undo, text: `Unpack the archive. ${story.undo.text}` }
     const report = { ...found.report, advice, unknowns, ...(undo && { story: { ...story, undo } }) }
-    if (flags.json) output.write(shown(asJson({ ...report, saved })))
+    if (flags.json) output.write(asJson({ ...report, saved }, shown))
     else {
       output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.all })))
       if (saved.length > 0)
