@@ -95,7 +95,8 @@ test('a member without a quorum is alive and not ready', async (t) => {
   const [client, ...ports] = await freePorts(5)
   const [quorum, election, otherQuorum, otherElection] = ports
   serve(t, {
-    ZOO_DATA_DIR: temporaryFolder(t),
+    // The variable becomes a value of zoo.cfg, where a backslash is an escape.
+    ZOO_DATA_DIR: temporaryFolder(t).replaceAll('\\', '/'),
     ZOO_MY_ID: '1',
     ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client} server.2=127.0.0.1:${otherQuorum}:${otherElection};1`,
   })

@@ -1,6 +1,7 @@
 /** `postmortem` names known bugs from the folders that Apache's servers have left. */
 // runner: large
 import { readdirSync } from 'node:fs'
+import { sep } from 'node:path'
 import test from 'ava'
 import { temporaryFolder } from '../support/folders.js'
 import { archiveOf, incidents } from './known-incidents.js'
@@ -23,7 +24,10 @@ for (const [name, other] of [
     t.deepEqual(story!.changes.map(({ servers }) => servers.join('-')).sort(), ['1-2', other])
     const { text } = await run(archiveOf(name), '--recover', temporaryFolder(t))
     for (const side of ['1-2', other])
-      t.regex(text, new RegExp(`servers-${side}/transactions.ndjson.*\\n.*servers-${side}/snapshot`))
+      t.regex(
+        text.replaceAll(sep, '/'),
+        new RegExp(`servers-${side}/transactions.ndjson.*\\n.*servers-${side}/snapshot`),
+      )
   })
 
 test('every kept incident has its sentence', (t) => {

@@ -20,10 +20,10 @@ const mistakes = {
     /Keep the saved snapshot\.100000087/,
   ],
   'duplicate-myid': [/zk2 and zk3 have the same myid 2/, /No \w+ has the id 3/],
-  'empty-log': [/server 1 can't start: log\.3000000cc is empty/, /^rm \S+log\.3000000cc$/m],
+  'empty-log': [/server 1 can't start: log\.3000000cc is empty/, /^rm \S+log\.3000000cc'?$/m],
   'epoch-file-empty': [
     /server 1 can't start: its file currentEpoch has no number/,
-    /^echo 3 > \S+currentEpoch$/m,
+    /^echo 3 > \S+currentEpoch'?$/m,
   ],
   'foreign-folder-won': [/^\/app, 61 znodes: lost.*0x200000027.*another ensemble/, /Stop all purging/],
   'log-deleted-on-all': [

@@ -36,7 +36,7 @@ test('a fatal case comes with the command that skips it, and runs last once the 
   t.deepEqual(outcomes(before), ['kept', 'broken', 'skipped'])
   const again = await conform(t, faults, ...args, ...before.saved, '--json')
   t.deepEqual([again.code, ...outcomes(again)], [0, 'kept', 'broken', 'kept'])
-  t.regex((await conform(t, faults, ...args)).text, / --except 'TREE-41: case 1'\n/)
+  t.regex((await conform(t, faults, ...args)).text, / --except (['"])TREE-41: case 1\1\n/)
 })
 
 test('--repeat records a failure that comes and goes', async (t) => {
