@@ -2,6 +2,7 @@
 import { Session, type Profiler } from 'node:inspector'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { LogWriter } from '../../src/server/storage/log/log-writer.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { Preparer } from '../../src/core/tree/prepare.js'
@@ -65,7 +66,7 @@ function functionsRun(session: Session): ReadonlyMap<string, readonly string[]> 
   session.post('Profiler.takePreciseCoverage', (_, answer) => (scripts = answer.result))
   return new Map(
     scripts.flatMap(({ url, functions }) => {
-      const file = sourceIn(url)
+      const file = sourceIn(url.startsWith('file:') ? fileURLToPath(url) : url)
       const names = functions
         .filter(({ ranges }) => ranges[0]!.count > 0)
         .map(({ functionName }) => functionName.replace(/^get /, ''))

@@ -1,6 +1,6 @@
 /** A recipe of one's own: the example holds, and mistakes in its file are refused before a check starts. */
 // runner: alone, large
-import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import test from 'ava'
 import { type AnyStateMachine, createMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
@@ -16,7 +16,9 @@ import { temporaryFile } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
 import { explore } from './explore-system.js'
 
-const { recipe } = (await import(resolve('docs/examples/own-lock.js'))) as { readonly recipe: object }
+const { recipe } = (await import(pathToFileURL('docs/examples/own-lock.js').href)) as {
+  readonly recipe: object
+}
 
 test('the example holds', async (t) => {
   const model = await loadModel({ model: 'docs/examples/own-lock.js', bounds: { calls: 1 } })
