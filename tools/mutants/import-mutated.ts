@@ -1,4 +1,5 @@
 /** Imports a built module with a mutant in it, without the copy of the build that whole test suites need. */
+import { randomUUID } from 'node:crypto'
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -11,8 +12,8 @@ import { applyMutant, builtFile, type Mutant } from './mutant.js'
  * @param module the built file, from the checkout's root
  */
 export async function bundleMutated(module: string, ...mutants: readonly Mutant[]): Promise<string> {
-  // In the build's folder, because packages are found from there.
-  const outfile = join(root, 'dist', `mutant-${mutants.at(-1)!.id}-${mutants.length}-${process.pid}.mjs`)
+  // The file is in the build's folder, because packages are found from there. Its name is unique, because Node caches imports by name.
+  const outfile = join(root, 'dist', `mutant-${randomUUID()}.mjs`)
   await build({
     absWorkingDir: root,
     entryPoints: [module],
