@@ -77,6 +77,15 @@ test('a case that a known failure had prevented may fail, and the report names t
   t.regex(compare(t, before, before).text, /^hidden behind known failures.*: TREE-49, TREE-58$/m)
 })
 
+test('late notifications hide surplus ones, and other details do not', (t) => {
+  const hiddenBy = (code: string): string[] => {
+    const results = run([[1, code, detail]])
+    return JSON.parse(compare(t, results, results, '--json').text).hidden
+  }
+  t.true(hiddenBy('notification-late').includes('SERVICE-47'))
+  t.false(hiddenBy('wrong-field stat mtime').includes('SERVICE-47'))
+})
+
 const repeated = (...runs: readonly (readonly Result[])[]) =>
   mergeRepeats(runs.map((results) => ({ faults: [], results }))).results
 

@@ -43,7 +43,10 @@ export function findHiddenRules(report: Report): readonly string[] {
     ...causesOf(results, waivers).flatMap(({ isExcused, unreached }) => (isExcused ? unreached : [])),
     ...results.filter((each) => lackedFeatures(each).length > 0),
   ]
+  // If notifications are late, a surplus one may arrive only after its case has ended.
+  const isLate = accepted.some(({ deviation }) => deviation!.code === 'notification-late')
   const hidden = new Set([
+    ...(isLate ? ['SERVICE-47'] : []),
     ...accepted.flatMap(({ deviation }) => [deviation!.rule, generalRuleOf(deviation!)]),
     ...listIntermittent(report).map(({ rule }) => rule),
     ...affected.flatMap((each) => each.case.rules),
