@@ -1,6 +1,6 @@
 /**
- * The rule of baselines holds for generated faulty servers: each passes its own baseline, also after a fix, and a new Essential fault
- * fails the run or is reported as hidden.
+ * The rule of baselines holds for generated faulty servers. Each passes its own baseline, also after a fix, except where the fixed fault
+ * had cancelled another. A new Essential fault fails the run or is reported as hidden.
  */
 // runner: alone
 import test from 'ava'
@@ -12,6 +12,7 @@ import { isQuick } from '../../../src/conform/suite/quick-cases.js'
 import { behavioursOf } from '../../../src/conform/suite/report/behaviours.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { firstSeed, runsWholeLists } from '../../support/runs.js'
+import { hideCancelledFaults } from './cancelled-faults.js'
 import { buildServer, canCombine, type Fault, generateFaults, mutantFaults } from './generated-servers.js'
 import { baseline, report } from './runs.js'
 
@@ -31,10 +32,15 @@ async function compare(faults: readonly Fault[], args: readonly string[]) {
   return report(results, [...args, '--details'], more)
 }
 
-/** In this server, a watch that fires twice distorts the detected behaviours. */
-const keptSeed = 1022913693
+const keptSeeds = [
+  1022913693, // A watch that fires twice distorts the detected behaviours.
+  97430036, // Lost notifications of creations cancel those of unreadable znodes.
+  97430044, // Lost notifications of children cancel the watch that a failed read leaves.
+  97430059, // A surplus notification is late, and arrives after its case.
+  97430062, // One fault makes the watch tables look like those of 3.8, and another matches that.
+]
 const drawn = Array.from({ length: runsWholeLists ? 30 : 1 }, (_, at) => firstSeed(30) + at)
-const seeds = new Set([...drawn, ...(runsWholeLists ? [keptSeed] : [])])
+const seeds = new Set([...drawn, ...(runsWholeLists ? keptSeeds : [])])
 
 for (const seed of seeds)
   test.serial(`the generated server ${seed} passes its baseline until it regresses`, async (t) => {
@@ -49,8 +55,15 @@ for (const seed of seeds)
     t.is(unchanged.code, 0, `unchanged: ${unchanged.text}`)
 
     const removed = random.pick(faults)
-    const { results, more } = await run(await buildServer(faults.filter((each) => each !== removed)))
-    const fixed = report(results, args, more)
+    const startFixed = await buildServer(faults.filter((each) => each !== removed))
+    const after = await run(startFixed)
+    let fixed = report(after.results, args, after.more)
+    if (fixed.code !== 0) {
+      t.log(`${removed.id} may have cancelled another fault`)
+      const [again, sound] = [await run(startFixed), await run(await buildServer([]))]
+      const { results, more } = hideCancelledFaults([first, second], [after, again], sound)
+      fixed = report(results, args, more)
+    }
     t.is(fixed.code, 0, `without ${removed.id}: ${fixed.text}`)
 
     for (const added of random.shuffled(mutantFaults)) {
