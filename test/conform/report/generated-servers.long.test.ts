@@ -38,6 +38,7 @@ const keptSeeds = [
   97430044, // Lost notifications of children cancel the watch that a failed read leaves.
   97430059, // A surplus notification is late, and arrives after its case.
   97430062, // One fault makes the watch tables look like those of 3.8, and another matches that.
+  97430064, // A late surplus notification arrives within its case only at times.
 ]
 const drawn = Array.from({ length: runsWholeLists ? 30 : 1 }, (_, at) => firstSeed(30) + at)
 const seeds = new Set([...drawn, ...(runsWholeLists ? keptSeeds : [])])

@@ -86,6 +86,17 @@ test('late notifications hide surplus ones, and other details do not', (t) => {
   t.false(hiddenBy('wrong-field stat mtime').includes('SERVICE-47'))
 })
 
+test('a server with late notifications may have sent a surplus one that the baseline missed', (t) => {
+  const codeOf = (lateRule: string, surplusRule: string) => {
+    const late: Finding = [1, 'notification-late', { ...detail, rule: lateRule }]
+    const surplus: Finding = [1, 'notification-unexpected NodeDataChanged', { rule: surplusRule }]
+    return compare(t, run([late]), run([late], [surplus])).code
+  }
+  t.is(codeOf('SERVICE-40', 'SERVICE-47'), 0)
+  t.is(codeOf('SERVICE-40', 'WATCHER-39'), 1, 'a notification of an unreadable znode is a regression')
+  t.is(codeOf('SERVICE-43', 'SERVICE-47'), 1, 'this server is late only after setWatches')
+})
+
 const repeated = (...runs: readonly (readonly Result[])[]) =>
   mergeRepeats(runs.map((results) => ({ faults: [], results }))).results
 

@@ -47,14 +47,16 @@ export class KnownFailures {
   }
 
   /**
-   * If a server sends notifications late, timing decides which ones are, what overtakes them, and at which step a surplus one arrives.
+   * If a server sends notifications late, timing decides which ones are, what overtakes them, and whether a surplus one arrives in time.
    * A server that is late only after `setWatches` (SERVICE-43) must stay on time after writes.
    */
   private isOfLateNotifications(now: Failure): boolean {
     const late = this.failures.filter(({ code }) => code === 'notification-late')
-    if (now.code !== 'notification-late')
-      return late.length > 0 && now.code?.startsWith('notification-unexpected') === true && this.includes(now)
-    return late.some(({ rule }) => rule === now.rule || rule !== 'SERVICE-43')
+    const isLateAfterWrites = late.some(({ rule }) => rule !== 'SERVICE-43')
+    if (now.code === 'notification-late')
+      return isLateAfterWrites || late.some(({ rule }) => rule === now.rule)
+    if (late.length === 0 || now.code?.startsWith('notification-unexpected') !== true) return false
+    return this.includes(now) || (isLateAfterWrites && now.rule === 'SERVICE-47')
   }
 }
 
