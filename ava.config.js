@@ -33,7 +33,6 @@ if (process.env['ZOOSPEC_BUILT'] === undefined) {
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
-  'programs.long',
   'harmless-followers.night',
   'larger-worlds.night',
   'recovering-followers.night',

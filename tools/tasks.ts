@@ -1,4 +1,4 @@
-/** What `npm run task NAME` and `npm run generate NAME` run. Most also have a script of their name. */
+/** What `npm run task NAME` and `npm run generate NAME` run. */
 import { allSteps, type BuildStep, usualSteps } from './build/build-steps.js'
 import { compiler } from './build/compile-changed.js'
 

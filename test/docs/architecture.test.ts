@@ -24,7 +24,7 @@ test('every layer is a folder, and every folder that the page names is there', a
 })
 
 const folders = readdirSync(join(checkout, 'src'), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && entry.name !== 'earlier')
+  .filter((entry) => entry.isDirectory())
   .map(({ name }) => `src/${name}`)
 const readmeIn = (folder: string): string => readFileSync(join(checkout, folder, 'README.md'), 'utf8')
 

@@ -57,9 +57,6 @@ test('npm run site: each module gets a summary and pages, without a warning', as
   t.deepEqual(project.children!.filter(({ comment }) => !comment?.summary[0]?.text).map(({ name }) => name), [])
   const read = (page: string) => readFileSync(join(out, page), 'utf8')
   t.true(read('index.html').includes('The order of votes'))
-  t.true(read('documents/TLS_for_clients.html').includes('href="../../security.html#tls-for-clients"'))
-  t.true(read('documents/Tree__the_data_model.html').includes('href="../../tree.html"'))
-  t.regex(read('modules/zoospec_spec_watcher_watches-machine.html'), /href="\w+watch-tables-machine\.html"/)
   const written = new Set(pages)
   const dead = pages
     .filter((page) => page.endsWith('.html'))

@@ -1,7 +1,4 @@
 /** A variant with a mistake: its action throws. */
-// The page must also load the stubs of old names, which lead into `spec/` and `src/earlier/`.
-import 'zoospec/spec/broadcast/follower'
-import 'zoospec/spec/tree/invariants'
 import type { FollowerContext, FollowerEvent } from '../../spec/broadcast/follower-actions.js'
 import { named } from '../../spec/notation/named.js'
 import { defineVariant, provide } from '../../spec/variants/index.js'

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { join } from 'node:path'
 import { changedPaths, digestSources, listFiles } from './source-digests.js'
 
 /** A step of the build has failed. Its message is for the developer, and needs no stack. */
@@ -16,7 +16,6 @@ export class BuildError extends Error {
 export const compiler = 'node_modules/typescript-7/bin/tsc'
 
 const compiledFolders = ['spec', 'src', 'tools', 'test', 'docs/examples']
-const oldNames = 'tools/build/old-names.json'
 /** These files affect the output of every module. */
 const settings = ['tsconfig.json', 'package-lock.json']
 
@@ -51,11 +50,8 @@ export function compileChanged(checkout) {
   mkdirSync(join(checkout, 'dist'), { recursive: true })
   // Output that vanished may have taken declarations and bundles with it.
   if ([...missing].some((path) => path in before)) forgetSteps(checkout)
-  if (
-    missing.size > 0 ||
-    [...changed].some((path) => path === oldNames || !(path in before && path in sources))
-  )
-    removeOtherOutput(checkout, [...modules.map(withoutExtension), ...writeStubs(checkout)])
+  if (missing.size > 0 || [...changed].some((path) => !(path in before && path in sources)))
+    removeOtherOutput(checkout, modules.map(withoutExtension))
   if (stale.length > 0) {
     // If the compiler fails or is killed, these outputs match no source, not even the recorded one.
     const unknown = Object.fromEntries(stale.map((path) => [path, ['', '']]))
@@ -88,33 +84,6 @@ function compile(checkout, paths) {
   })
   rmSync(project)
   if (status !== 0) throw new BuildError(`${stdout}${stderr}The sources don't compile.`)
-}
-
-/**
- * Writes a stub for each old name of a module, where `zoospec/spec/*` finds it.
- * @param {string} checkout
- * @returns {string[]} the old names
- */
-function writeStubs(checkout) {
-  /** @type {Record<string, string>} */
-  const targets = JSON.parse(readFileSync(join(checkout, oldNames), 'utf8'))
-  // `isStub` in src/check/io/source-digest.ts recognizes the first line.
-  const stub = (/** @type {string} */ target) => `// An old name of a module.\nexport * from '${target}.js'\n`
-  for (const [name, target] of Object.entries(targets)) {
-    if (existsSync(join(checkout, `${name}.ts`)))
-      throw new BuildError(
-        `${name}.ts: zoospec/${name} is an old name of ${target}.ts; give the new module another name`,
-      )
-    const folder = posix.dirname(name)
-    mkdirSync(join(checkout, 'dist', folder), { recursive: true })
-    replaceFile(
-      join(checkout, `dist/${name}.js`),
-      stub(posix.relative(folder, target).replace(/^\w/, './$&')),
-    )
-    // In the checkout, the compiler maps `#dist/` to the sources. A relative path would make it read its own output.
-    replaceFile(join(checkout, `dist/${name}.d.ts`), stub(`#dist/${target}`))
-  }
-  return Object.keys(targets)
 }
 
 /**

@@ -8,8 +8,8 @@ import { layerOf, layers } from './layers.js'
 const begin = '<!-- Drawn from the imports by `npm run generate architecture`. -->'
 const end = '<!-- End of what is drawn. -->'
 
-/** The folder of `src` that a layer belongs to. The old names are no part of the design. */
-const boxOf = (layer) => /^src\/(?!earlier)(\w+)/.exec(layer)?.[1]
+/** The folder of `src` that a layer belongs to. */
+const boxOf = (layer) => /^src\/(\w+)/.exec(layer)?.[1]
 
 /** The layers that each layer imports, except itself. */
 function arrowsOf(checkout) {

@@ -88,7 +88,6 @@ export const layers = [
   'src/site/run',
   'src/site',
   'src/site/browser',
-  'src/earlier',
   'src/cli',
   // developers' tools
   'tools/install',

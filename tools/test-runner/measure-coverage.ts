@@ -2,13 +2,12 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { isStub } from '../../src/check/io/source-digest.js'
 import { root } from '../checkout.js'
 import { type FileCoverage, validateCoverage } from './folder-coverage.js'
 
 process.chdir(root)
 
-/** Stubs and modules with nothing but types are not loaded, so `--all` would count their lines as missed. */
+/** Modules with nothing but types are not loaded, so `--all` would count their lines as missed. */
 const withoutCode = ['dist/src', 'dist/spec']
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
@@ -16,7 +15,7 @@ const withoutCode = ['dist/src', 'dist/spec']
   .filter((file) => file.endsWith('.js'))
   .filter((file) => {
     const text = readFileSync(file, 'utf8')
-    return isStub(text) || text.replace(/\/\*[^]*?\*\/|\/\/.*/g, '').trim() === 'export {};'
+    return text.replace(/\/\*[^]*?\*\/|\/\/.*/g, '').trim() === 'export {};'
   })
 
 rmSync('coverage', { recursive: true, force: true })

@@ -8,7 +8,6 @@ import { machines as own, type RegisteredMachine } from '../../diagram/machines.
 import { readRules, type Rule, rules } from '../../base/io/read-rules.js'
 import { InputError } from '../model/input-error.js'
 import type { Version } from '../diff/spec-version.js'
-import { isStub } from './source-digest.js'
 import { loadVariant } from './variant-file.js'
 
 /** Loads the version named on the command line. Throws an {@link InputError}. */
@@ -53,12 +52,11 @@ async function loadBuilt(folder: string): Promise<Version> {
 const ofSpec = (machines: readonly RegisteredMachine[]): readonly AnyStateMachine[] =>
   machines.filter(({ layer }) => layer === 'spec').map(({ machine }) => machine)
 
-/** The built files of the spec, without variants and stubs. */
+/** The built files of the spec, without variants. */
 function filesIn(folder: string): ReadonlyMap<string, string> {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   const built = names.filter((name) => name.endsWith('.js') && !name.startsWith('variants'))
-  const files = built.map((name) => [`spec/${name}`, readFileSync(join(folder, name), 'utf8')] as const)
-  return new Map(files.filter(([, text]) => !isStub(text)))
+  return new Map(built.map((name) => [`spec/${name}`, readFileSync(join(folder, name), 'utf8')]))
 }
 
 const ownFiles = () => filesIn(fileURLToPath(new URL('../../../spec', import.meta.url)))

@@ -70,16 +70,10 @@ export function digestOfFolders(folders: readonly string[]): string {
     const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.js'))
       .map(withSlashes)
-    for (const name of files.sort()) {
-      const text = readFileSync(join(root, name), 'utf8')
-      if (!isStub(text)) hash.update(name).update(text)
-    }
+    for (const name of files.sort()) hash.update(name).update(readFileSync(join(root, name)))
   }
   return hash.digest('hex')
 }
-
-/** Whether a built file only forwards an old name of a module. Such a stub is not a part of the spec. */
-export const isStub = (text: string): boolean => text.startsWith('// An old name of a module.')
 
 /** `./neighbour.js` may be written `neighbour.ts`, as TypeScript has it. */
 function sourceOf(path: string): string {

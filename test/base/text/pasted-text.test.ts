@@ -20,8 +20,8 @@ test('other spaces are read as ordinary ones', (t) => {
   const files: [string, (text: string, file: string) => unknown][] = [
     [cases, parseProgram],
     ['TREE-38 in "a case" as "a code": known', (text) => waiversOf(temporaryFile(t, 'waivers.txt', text))],
-    [readFileSync('test/earlier/files/985c210/session-session-10.txt', 'utf8'), readScenario],
-    [readFileSync('test/earlier/files/985c210/scenario.txt', 'utf8'), tellScenario],
+    [readFileSync('test/stored-data/files/985c210/session-session-10.txt', 'utf8'), readScenario],
+    [readFileSync('test/stored-data/files/985c210/scenario.txt', 'utf8'), tellScenario],
   ]
   for (const [text, parse] of files)
     for (const space of '\u00a0\u202f\u3000') {

@@ -4,7 +4,7 @@
  */
 import { isParticipant } from 'zoospec/spec/broadcast/leader-context'
 import type { leaderMachine } from 'zoospec/spec/broadcast/leader-machine'
-import { isQuorum } from 'zoospec/spec/broadcast/majority-quorum'
+import { isQuorum } from 'zoospec/spec/broadcast/ensemble-quorums'
 import { defineVariant, provide } from 'zoospec/variant'
 import { commitIf } from './all-must-acknowledge.js'
 

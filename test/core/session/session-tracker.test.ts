@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import fc from 'fast-check'
-import { check, claim, type Session } from '../../../src/earlier/session-model.js'
+import { check, claim, type Session } from '../../support/session-model.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { SessionTracker } from '../../../src/core/session/session-tracker.js'
 import { SessionIds } from '../../../src/core/session/session-ids.js'

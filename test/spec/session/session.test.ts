@@ -10,7 +10,7 @@ import {
   type Heard,
 } from '../../../spec/session/session-invariants.js'
 import { sessionMachine, type SessionEvents } from '../../../spec/session/session-machine.js'
-import * as model from '../../../src/earlier/session-model.js'
+import * as model from '../../support/session-model.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 

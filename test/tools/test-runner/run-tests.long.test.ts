@@ -29,7 +29,6 @@ test('ava and the runner take sources and compiled files, and never run stale ou
   t.is(node(['dist/tools/test-runner/run-tests.js', planted]).status, 0)
   rmSync(join(cwd, 'src/quorum.ts'))
   t.regex(node([ava]).text, /Cannot find module .*quorum\.js/)
-  t.true(existsSync(join(cwd, 'dist/spec/session/machine.js')), 'old names stay')
 })
 
 test('ava without files runs the tests of a plain npm test', (t) => {
