@@ -28,9 +28,6 @@ import { findSimplestDrawings } from './simplest-drawings.js'
 import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
 import {
   explorerTabs,
-  forwardedGuides,
-  movedPages,
-  movedSections,
   programLinks,
   programPages,
   type SitePage,
@@ -102,19 +99,11 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   // The validator of traces reads the table of errors from the source of a page.
   for (const path of new Set([...links.files, ...named, ...sitePages.map(({ source }) => source)]))
     site.set(isPicture(path) ? path : `source/${path}.txt`, sources.read(path))
-  // A guide keeps its own address.
-  for (const name of movedPages.filter((each) => !sources.has(`docs/${each}.md`)))
-    site.set(`source/docs/${name}.md.txt`, sources.read(`docs/machines/${name}.md`))
-  for (const guide of forwardedGuides) {
-    site.set(`${guide.from}.html`, forwardingPage(`${guide.to}.html`, guide))
-    site.set(`source/docs/${guide.from}.md.txt`, sources.read(`docs/${guide.to}.md`))
-  }
-  for (const { name } of explorerTabs) site.set(`${name}.html`, forwardingPage(tabAddress(name), {}))
   return site
 }
 
 /** `npm run site` replaces this page, and `zoospec explore` in a checkout serves typedoc's instead. */
-const withoutApi = forwardingPage('../importing.html', { section: 'The API’s pages' })
+const withoutApi = forwardingPage('../importing.html', 'The API’s pages')
 
 const tabs = `<nav class="explorer-tabs" aria-label="Explorer"><a href="explorer.html">Any model</a>
 ${explorerTabs.map(({ name, title }) => `<a href="${tabAddress(name)}">${title}</a>`).join('\n')}</nav>\n`
@@ -178,16 +167,10 @@ function specPage(
   const opening = `${html.slice(0, end)}\n${contents}`
   const main =
     aside === undefined
-      ? opening + html.slice(end) + linksToMovedSections(name)
+      ? opening + html.slice(end)
       : `<div class="opening">${opening}${posterFigures(posters, sources, links)}</div>\n<div class="text">${html.slice(end)}</div>`
   return pageFrame({ title, name, about: firstSentences(markdown), main, aside, outline }, sources.address)
 }
-
-/** Hidden links at the earlier anchors, which `followMovedSection` follows in the browser. */
-const linksToMovedSections = (page: string): string =>
-  Object.entries(movedSections[page] ?? {})
-    .map(([anchor, address]) => `<p class="moved" id="${anchor}" hidden><a href="${address}"></a></p>`)
-    .join('')
 
 /** Descriptions longer than this are cut by search engines. */
 const maxDescriptionLength = 200

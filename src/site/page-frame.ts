@@ -2,7 +2,6 @@
 import { escape } from '../diagram/svg.js'
 import { slug } from './render-markdown.js'
 import { sidebar } from './sidebar.js'
-import type { ForwardedGuide } from './site-pages.js'
 
 export interface PageContent {
   readonly title: string
@@ -66,29 +65,18 @@ ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" t
 `
 }
 
-/**
- * The page at an earlier address. It forwards the reader with the anchor, also that of a table's row (`heading.row`).
- * Without JavaScript it forwards to the guide's beginning.
- */
-export function forwardingPage(
-  address: string,
-  { section, anchors = {} }: Pick<ForwardedGuide, 'section' | 'anchors'>,
-): string {
-  const beginning = section === undefined ? address : `${address}#${slug(section)}`
+/** A page that sends the reader on to a section of another one. */
+export function forwardingPage(address: string, section: string): string {
+  const target = escape(`${address}#${slug(section)}`)
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<title>Moved · zoospec</title>
+<title>${escape(section)} · zoospec</title>
 <link rel="canonical" href="${escape(address)}">
-<script>
-const renamed = new Map(${JSON.stringify(Object.entries(anchors))})
-const anchor = location.hash.replace(/[^#.]+/, (heading) => renamed.get(heading) ?? heading)
-location.replace(anchor === '' ? ${JSON.stringify(beginning)} : ${JSON.stringify(address)} + anchor)
-</script>
-<noscript><meta http-equiv="refresh" content="0; url=${escape(beginning)}"></noscript>
+<meta http-equiv="refresh" content="0; url=${target}">
 </head>
-<body><a href="${escape(beginning)}">This page has moved.</a></body>
+<body><a href="${target}">${escape(section)}</a></body>
 </html>
 `
 }

@@ -1,7 +1,6 @@
 /** The site's files by themselves: each rule has its anchor, and no link leads nowhere. */
 // runner: computes, needs site
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
@@ -92,11 +91,6 @@ test('a deviation’s issue is a link, below its rule and in the lists', (t) => 
   for (const name of ['broadcast', 'deviations']) t.true(pages.get(`${name}.html`)!.includes(link), name)
 })
 
-test('the lists of Apache’s bugs keep their earlier anchors', (t) => {
-  t.is(pages.get('deviations.html')!.match(/ id="([1-7]-|seven-ways-|writes-that-came-back)/g)?.length, 9)
-  for (const chapter of ['acl', 'broadcast']) t.true(isThere('deviations.html', chapter))
-})
-
 test('a guide’s path in a rule is a link', (t) => {
   const sections = [...pages.values()]
     .flatMap((html) => html.match(/<section class="rule"[^]*?<\/section>/g) ?? [])
@@ -110,55 +104,6 @@ test('each thing that the search finds has its place', (t) => {
   const dead = found.filter(({ to }) => !isThere(...(to.split('#') as [string, string])))
   t.deepEqual(dead, [])
   t.is(found.find(({ name }) => name === 'NoNode, -101')?.to, 'wire.html#errors.-101')
-})
-
-test('the pages of machines open at their earlier addresses, except where a guide has one', (t) => {
-  const shown = (name: string) => readFileSync(`${site}source/docs/${name}.md.txt`, 'utf8')
-  for (const name of ['acl', 'authentication', 'ensemble', 'wire'])
-    t.is(shown(name), readFileSync(`docs/machines/${name}.md`, 'utf8'))
-  t.is(shown('client'), readFileSync('docs/client.md', 'utf8'))
-})
-
-/** Runs the script of a forwarding page, and returns the address that it opens. */
-function forwarded(address: string): string {
-  const [name = '', anchor] = address.split('#')
-  const [, script = ''] = /<script>([^]*?)<\/script>/.exec(pages.get(name) ?? '') ?? []
-  let opened = ''
-  const replace = (to: string) => (opened = to)
-  runInNewContext(script, { location: { hash: anchor === undefined ? '' : `#${anchor}`, replace } })
-  return opened
-}
-
-/** The headings that merged and renamed guides had, by their earlier pages. */
-const earlierAnchors = {
-  clients: ['client-libraries-compared'],
-  'tls-for-clients': ['tls-for-clients'],
-  'authenticating-clients': [
-    'authenticating-clients',
-    'users-with-passwords',
-    'kerberos',
-    'permissions',
-    'demand-it',
-  ],
-  'securing-an-ensemble': [
-    ...['securing-an-ensemble', 'make-certificates', 'from-plain-text-to-tls', 'sasl'],
-    ...['kerberos-instead-of-passwords', 'if-a-server-stays-out'],
-  ],
-}
-
-test('the earlier addresses of guides forward to the current ones, with their anchors', (t) => {
-  for (const [name, anchors] of Object.entries(earlierAnchors)) {
-    t.true(existsSync(`${site}source/docs/${name}.md.txt`), name)
-    for (const address of [`${name}.html`, ...anchors.map((anchor) => `${name}.html#${anchor}`)]) {
-      const [page = '', anchor] = forwarded(address).split('#')
-      t.true(pages.has(page) && isThere(page, anchor), address)
-    }
-  }
-  t.is(forwarded('clients.html'), 'client-libraries.html')
-  t.is(forwarded('tls-for-clients.html'), 'security.html#tls-for-clients')
-  t.is(forwarded('authenticating-clients.html#kerberos'), 'security.html#kerberos')
-  t.is(forwarded('securing-an-ensemble.html#sasl.2'), 'security.html#sasl-between-servers.2')
-  t.true(isThere('security.html', 'sasl-between-servers.2'))
 })
 
 function isThere(target: string, anchor: string | undefined): boolean {

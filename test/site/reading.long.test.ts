@@ -1,15 +1,14 @@
 /** The site as somebody reads it: every page opens, rules are found, and what belongs to them is shown beside them. */
 import { readdirSync } from 'node:fs'
-import { explorerTabs, forwardedGuides, sitePages, tabAddress } from '../../src/site/site-pages.js'
+import { explorerTabs, sitePages, tabAddress } from '../../src/site/site-pages.js'
 import { readerTests } from './reader.js'
 import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
-const forwarding = new Set(forwardedGuides.map(({ from }) => `${from}.html`))
-const tabs = new Map(explorerTabs.map(({ name }) => [`${name}.html`, tabAddress(name)]))
-const pages = readdirSync('dist/site')
-  .filter((name) => name.endsWith('.html') && !forwarding.has(name))
-  .map((name) => tabs.get(name) ?? name)
+const pages = [
+  ...readdirSync('dist/site').filter((name) => name.endsWith('.html')),
+  ...explorerTabs.map(({ name }) => tabAddress(name)),
+]
 
 readerTest('every page opens without an error, and fits a screen and a phone', async (t, reader) => {
   const { go, complaints, page } = reader
@@ -30,33 +29,9 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
   }
 })
 
-readerTest('the earlier address of a merged guide opens its section', async (t, { go, page }) => {
-  await go('security.html')
-  await page.goto(new URL('securing-an-ensemble.html#sasl', page.url()).href, { waitUntil: 'commit' })
-  await page.waitForURL(/\/security\.html#sasl-between-servers$/)
-  t.is(await page.locator(':target').innerText(), 'SASL between servers')
-})
-
-readerTest(
-  'the earlier anchor of a section that has moved to another guide opens it',
-  async (t, { go, page }) => {
-    await go('concepts.html')
-    for (const [from, to, anchor] of [
-      ['testing-a-server', 'conform', 'waivers'],
-      ['changing-the-protocol', 'more-changes', 'add-an-operation'],
-    ] as const) {
-      await page.goto(new URL(`${from}.html#${anchor}`, page.url()).href, { waitUntil: 'commit' })
-      await page.waitForURL(({ href }) => href.endsWith(`/${to}.html#${anchor}`))
-      t.true(await page.locator(':target').isVisible())
-    }
-  },
-)
-
-readerTest('the earlier address of an explorer’s tab opens it, with its state', async (t, { go, page }) => {
-  await go('concepts.html')
+readerTest('the address of an explorer’s tab opens it', async (t, { go, page }) => {
   for (const { name, title } of explorerTabs) {
-    await page.goto(new URL(`${name}.html#zxids=7.8`, page.url()).href, { waitUntil: 'commit' })
-    await page.waitForURL(({ href }) => href.endsWith(`/${tabAddress(name)}#zxids=7.8`))
+    await go(tabAddress(name))
     t.is(await page.locator('h1').innerText(), title)
     t.is(await page.locator('.explorer-tabs [aria-current]').innerText(), title)
   }
@@ -113,13 +88,6 @@ readerTest('the outline follows the reader, and a phone has it in its menu', asy
   const header = (await page.locator('header').boundingBox())!
   t.is(header.y, 0)
   t.true((await page.locator('#watcher').boundingBox())!.y >= header.height)
-})
-
-readerTest('the earlier address of a moved diagram opens it', async (t, { go, page }) => {
-  await go('concepts.html')
-  await page.goto(new URL('more-diagrams.html#lock', page.url()).href, { waitUntil: 'commit' })
-  await page.waitForURL(/\/diagrams\.html#lock$/)
-  t.is(await page.locator(':target').innerText(), 'lock')
 })
 
 readerTest('on a phone, a table of sentences has whole lines, and names its columns', async (t, reader) => {

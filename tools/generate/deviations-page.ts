@@ -5,7 +5,7 @@ import { sitePages } from '../../src/site/site-pages.js'
 import { newestRelease } from '../install/apache-releases.js'
 import { type ApacheBug, isOpen } from '../traceability/apache-bugs.js'
 import { type DeviationNote, type Harm, parseRepairs } from '../traceability/deviation-notes.js'
-import { adviceLimit, formatAnchor, formatBug, formatTable, generatedMark } from './bug-markdown.js'
+import { adviceLimit, formatBug, formatTable, generatedMark } from './bug-markdown.js'
 import { lostWritesSection } from './lost-writes-section.js'
 
 export function deviationsPage(notes: readonly DeviationNote[], bugs: readonly ApacheBug[]): string {
@@ -66,12 +66,12 @@ const listRules = (notes: readonly { rule: string }[]): string =>
 const formatBugs = (bugs: readonly ApacheBug[]): string =>
   bugs.map((bug) => formatBug(bug, '###')).join('\n\n')
 
-/** Each chapter with a deviation has an anchor, also one without details. */
+/** Lists each chapter with a deviation, also one without details. */
 const formatChapters = (notes: readonly DeviationNote[]): string =>
   sitePages
     .flatMap(({ title, source }) => {
       const own = notes.filter(({ rule }) => rules().get(rule)!.file === source)
       const listed = listRules(own.filter(({ harm }) => harm === 'detail')) || 'only the bugs above'
-      return own.length === 0 ? [] : `- ${formatAnchor(slug(title))}[${title}](../${source}): ${listed}`
+      return own.length === 0 ? [] : `- [${title}](../${source}): ${listed}`
     })
     .join('\n')

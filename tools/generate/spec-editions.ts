@@ -38,7 +38,7 @@ function listRequirements(file: string, page: string): readonly Requirement[] {
   const definitions = parts
     .slice(1)
     .filter(({ id, markdown }) => id === undefined && !markdown.startsWith(`## ${sourceHeading}`))
-    .map(({ markdown }) => markdown.replaceAll(/^#.*|<span id="[\w-]+"><\/span>/g, ''))
+    .map(({ markdown }) => markdown.replaceAll(/^#.*/g, ''))
   return [
     [file, digest(normalize(definitions.join('\n')))],
     ...written

@@ -19,14 +19,7 @@ search()
 showSource()
 skipToContent()
 followReader()
-followMovedSection()
 startFilm()
-
-/** A section that has moved to another page leaves its anchor on a link, which is followed at once. */
-function followMovedSection(): void {
-  const link = document.getElementById(location.hash.slice(1))?.closest('.moved')?.querySelector('a')
-  if (link) location.replace(link.href)
-}
 
 /** Moves the focus to the content without changing the address, which may contain a path. */
 function skipToContent(): void {
