@@ -3,8 +3,7 @@
  * exchange or a certificate: the client has authenticated as an ordinary user or as the super user, or has failed. Identities
  * are never revoked (ACL-12). `credentials.ts` runs the machine.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 
 export interface CredentialsContext {
   /** Adds the newly authenticated identities to the connection, unless it already has them. */
@@ -14,7 +13,7 @@ export interface CredentialsContext {
 type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 'PROVED_NOTHING' }
 
 // The machine's input is a `CredentialsContext`. The action `add` calls that object's method of the same name.
-export const credentialsMachine = setup(methodsOf<CredentialsContext, CredentialsEvent>()).createMachine({
+export const credentialsMachine = setupMethods<CredentialsContext, CredentialsEvent>().createMachine({
   id: 'credentials',
   initial: 'addressOnly',
   context: fromInput,

@@ -5,14 +5,13 @@
  * REQUEST selects the required permission. Eventless (`always`) transitions then lead to a final state, without a further
  * event. The first transition whose guard holds is taken.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 import type { PermissionCheck, PermissionEvent } from './permission-check.js'
 
 const rule = 'ACL-50'
 
 // The machine's input is a `PermissionCheck`. Each guard or action calls that object's method of the same name.
-export const permissionMachine = setup(methodsOf<PermissionCheck, PermissionEvent>()).createMachine({
+export const permissionMachine = setupMethods<PermissionCheck, PermissionEvent>().createMachine({
   id: 'permission',
   initial: 'request',
   context: fromInput,

@@ -10,8 +10,7 @@
  * 2. "Accepted" voters have answered with ACKEPOCH. The leader then sends DIFF, TRUNC or SNAP, and NEWLEADER.
  * 3. "Synced" voters have acknowledged NEWLEADER. The leader then sends UPTODATE, and accepts writes.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 import type { LeaderEvent } from './leader-event.js'
 import type { LeaderRole } from './leader-role.js'
 
@@ -45,7 +44,7 @@ const phaseOver = {
 } as const
 
 // The machine's input is a `LeaderRole`. Each guard or action calls that object's method of the same name.
-export const leaderMachine = setup(methodsOf<LeaderRole, LeaderEvent>()).createMachine({
+export const leaderMachine = setupMethods<LeaderRole, LeaderEvent>().createMachine({
   id: 'leader',
   context: fromInput,
   initial: 'elected',

@@ -2,8 +2,7 @@
  * This machine describes the leader's view of one learner, from the moment it connects, through discovery and
  * synchronization, to broadcast. The events come from the leader's own machine, and the actions are in `learner-handler.ts`.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 
 /** The actions that `learnerHandlerMachine` calls. `LearnerHandler` implements them. */
 export interface LearnerHandlerContext {
@@ -34,53 +33,53 @@ export type LearnerHandlerEvent =
   | { readonly type: 'UPTODATE' }
 
 // The machine's input is a `LearnerHandlerContext`. Each action calls that object's method of the same name.
-export const learnerHandlerMachine = setup(
-  methodsOf<LearnerHandlerContext, LearnerHandlerEvent>(),
-).createMachine({
-  id: 'learnerHandler',
-  initial: 'connected',
-  context: fromInput,
-  states: {
-    // The learner has not identified itself.
-    connected: { on: { INFO: { target: 'informed', meta: { rule: 'BROADCAST-20' } } } },
-    informed: {
-      on: { OFFER: { target: 'offered', actions: 'sendEpoch', meta: { rule: 'BROADCAST-23' } } },
-    },
-    offered: {
-      on: {
-        WAIT: { target: 'waiting', meta: { rule: 'BROADCAST-28' } },
-        // Once a quorum has accepted the epoch, a learner is synchronized without waiting for others.
-        SYNCHRONIZE: {
-          target: 'synchronizing',
-          actions: 'beginSynchronization',
-          meta: { rule: 'BROADCAST-29' },
+export const learnerHandlerMachine = setupMethods<LearnerHandlerContext, LearnerHandlerEvent>().createMachine(
+  {
+    id: 'learnerHandler',
+    initial: 'connected',
+    context: fromInput,
+    states: {
+      // The learner has not identified itself.
+      connected: { on: { INFO: { target: 'informed', meta: { rule: 'BROADCAST-20' } } } },
+      informed: {
+        on: { OFFER: { target: 'offered', actions: 'sendEpoch', meta: { rule: 'BROADCAST-23' } } },
+      },
+      offered: {
+        on: {
+          WAIT: { target: 'waiting', meta: { rule: 'BROADCAST-28' } },
+          // Once a quorum has accepted the epoch, a learner is synchronized without waiting for others.
+          SYNCHRONIZE: {
+            target: 'synchronizing',
+            actions: 'beginSynchronization',
+            meta: { rule: 'BROADCAST-29' },
+          },
         },
       },
-    },
-    waiting: {
-      on: {
-        SYNCHRONIZE: {
-          target: 'synchronizing',
-          actions: 'beginSynchronization',
-          meta: { rule: 'BROADCAST-31' },
+      waiting: {
+        on: {
+          SYNCHRONIZE: {
+            target: 'synchronizing',
+            actions: 'beginSynchronization',
+            meta: { rule: 'BROADCAST-31' },
+          },
         },
       },
-    },
-    // From this stage on, the learner also gets new proposals and commits (BROADCAST-36).
-    synchronizing: {
-      on: {
-        SENT: {
-          target: 'newLeader',
-          actions: ['sendQueue', 'sendNewLeader'],
-          meta: { rule: 'BROADCAST-37' },
+      // From this stage on, the learner also gets new proposals and commits (BROADCAST-36).
+      synchronizing: {
+        on: {
+          SENT: {
+            target: 'newLeader',
+            actions: ['sendQueue', 'sendNewLeader'],
+            meta: { rule: 'BROADCAST-37' },
+          },
         },
       },
+      newLeader: { on: { ACKED: { target: 'acked', meta: { rule: 'BROADCAST-38' } } } },
+      acked: {
+        on: { UPTODATE: { target: 'uptodate', actions: 'sendUptodate', meta: { rule: 'BROADCAST-39' } } },
+      },
+      // The learner serves clients. If it is a follower, it also acknowledges proposals (BROADCAST-54).
+      uptodate: {},
     },
-    newLeader: { on: { ACKED: { target: 'acked', meta: { rule: 'BROADCAST-38' } } } },
-    acked: {
-      on: { UPTODATE: { target: 'uptodate', actions: 'sendUptodate', meta: { rule: 'BROADCAST-39' } } },
-    },
-    // The learner serves clients. If it is a follower, it also acknowledges proposals (BROADCAST-54).
-    uptodate: {},
   },
-})
+)

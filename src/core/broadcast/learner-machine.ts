@@ -8,8 +8,7 @@
  * A learner "starts over", which means that it reconnects as an empty server, if it can't execute a TRUNC. When the role
  * ends, `leaveKept` leaves the tree as it is, `leaveFromDisk` reloads it, and `leaveWithLog` applies the rest of the log.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 import type { LearnerEvent } from './learner-event.js'
 import type { LearnerRole } from './learner-role.js'
 
@@ -88,7 +87,7 @@ const inSynchronization = leaving('leaveFromDisk', 'BROADCAST-64', 'isSilentForI
 const inBroadcast = leaving('leaveWithLog', 'BROADCAST-63', 'isSilentForSyncLimit')
 
 // The machine's input is a `LearnerRole`. Each guard or action calls that object's method of the same name.
-export const learnerMachine = setup(methodsOf<LearnerRole, LearnerEvent>()).createMachine({
+export const learnerMachine = setupMethods<LearnerRole, LearnerEvent>().createMachine({
   id: 'learner',
   context: fromInput,
   initial: 'elected',

@@ -5,8 +5,7 @@
  * The machine never rests in `counting` or `decided`, because their `always` transitions leave them at once. A "round" is
  * Apache's `logicalclock`.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 import type { ElectionEvent } from './election-event.js'
 import type { VoterState } from './voting.js'
 
@@ -23,7 +22,7 @@ const settled = <const Answer extends string>(answer: Answer) =>
   }) as const
 
 // The machine's input is a `VoterState`. Each guard or action calls that object's method of the same name.
-export const electionMachine = setup(methodsOf<VoterState, ElectionEvent>()).createMachine({
+export const electionMachine = setupMethods<VoterState, ElectionEvent>().createMachine({
   id: 'election',
   context: fromInput,
   initial: 'stopped',

@@ -231,7 +231,7 @@ function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: 
   })
 }
 
-/** A guard or an action in xstate's form. `method`: the owner's method that it calls (`methodsOf`). */
+/** A guard or an action in xstate's form. `method`: the owner's method that it calls (`setupMethods`). */
 interface XstateFunction {
   (args: { readonly context: object; readonly event: unknown }, params: Params): unknown
   readonly method?: string

@@ -2,6 +2,7 @@
  * Binds the guards and actions of a machine to the methods of its input: the name `isOffered` calls `input.isOffered(event)`.
  * That object is the machine's "owner". It holds the machine's data, which actions change in place.
  */
+import { type AnyStateNode, type EventObject, setup } from 'xstate'
 
 /** The context of an xstate actor. It only refers to the owner, because xstate copies a context, and a copy has no methods. */
 export interface Owned<Owner> {
@@ -26,18 +27,13 @@ type NamesOf<Methods, Result> = {
   [Name in keyof Methods]: Methods[Name] extends (event: never) => Result ? Name : never
 }[keyof Methods]
 
-/** For `setup`: methods that return a boolean are guards, all others are actions. */
-interface Bound<Methods, Owner, Event> {
-  readonly types: OwnerTypes<Owner, Event>
-  readonly guards: {
-    readonly [Name in NamesOf<Methods, boolean>]: (args: Args<Owner, Event>) => boolean
-  }
-  readonly actions: {
-    readonly [Name in Exclude<NamesOf<Methods, unknown>, NamesOf<Methods, boolean>>]: (
-      args: Args<Owner, Event>,
-    ) => void
-  }
-}
+/** Methods that return a boolean are guards, all others are actions. */
+type Guards<Methods> = Record<NamesOf<Methods, boolean> & string, undefined>
+type Actions<Methods> = Record<
+  Exclude<NamesOf<Methods, unknown>, NamesOf<Methods, boolean>> & string,
+  undefined
+>
+type None = Record<never, never>
 
 interface Args<Owner, Event> {
   readonly context: Owned<Owner>
@@ -46,28 +42,61 @@ interface Args<Owner, Event> {
 
 type Methods = Readonly<Record<string, (...args: unknown[]) => unknown>>
 
-/** The functions are made when xstate or `compile` looks up their names. */
-const byName = (make: (name: string) => object): object =>
-  new Proxy<Record<string, unknown>>({}, { get: (made, name: string) => (made[name] ??= make(name)) })
-
-export function methodsOf<Owner, Event>(): Bound<Owner, Owner, Event> {
-  // A compiled machine calls the `method` itself.
-  const calls = byName((method) =>
-    Object.assign(({ context, event }: Args<Methods, Event>) => context.owner[method]!(event), { method }),
-  )
-  return { guards: calls, actions: calls } as Bound<Owner, Owner, Event>
+/** xstate's `setup`, with a function for each guard and action that the machine's definition names. */
+function setupCalls<Methods, Owner, Event extends EventObject>(callOf: (name: string) => object) {
+  const guards: Record<string, object> = {}
+  const actions: Record<string, object> = {}
+  const bind = (node: AnyStateNode): void => {
+    const transitions = [...node.transitions.values(), node.always ?? []].flat()
+    for (const { guard } of transitions) if (typeof guard === 'string') guards[guard] ??= callOf(guard)
+    for (const action of [...transitions.flatMap((each) => each.actions), ...node.entry, ...node.exit])
+      if (typeof action === 'string') actions[action] ??= callOf(action)
+    Object.values<AnyStateNode>(node.states).forEach(bind)
+  }
+  const { createMachine } = setup<
+    Owned<Owner>,
+    Event,
+    None,
+    None,
+    Actions<Methods>,
+    Guards<Methods>,
+    never,
+    string,
+    Owner
+  >({ guards, actions } as never)
+  const createBound = (config: never) => {
+    const machine = createMachine(config)
+    bind(machine.root as AnyStateNode)
+    return machine
+  }
+  return { createMachine: createBound as unknown as typeof createMachine }
 }
 
+export const setupMethods = <Owner, Event extends EventObject>() =>
+  // A compiled machine calls the `method` itself.
+  setupCalls<Owner, Owner, Event>((method) =>
+    Object.assign(({ context, event }: Args<Methods, Event>) => context.owner[method]!(event), { method }),
+  )
+
 /** The same for a host that has the methods for many owners: `isOffered` calls `owner.host.isOffered(owner, event)`. */
-export function hostMethodsOf<Owner extends { readonly host: object }, Event>(): Bound<
-  Owner['host'],
-  Owner,
-  Event
-> {
-  const calls = byName(
+export const setupHostMethods = <Owner extends { readonly host: object }, Event extends EventObject>() =>
+  setupCalls<Owner['host'], Owner, Event>(
     (name) =>
       ({ context, event }: Args<Owner, Event>) =>
         (context.owner.host as Methods)[name]!(context.owner, event),
   )
-  return { guards: calls, actions: calls } as Bound<Owner['host'], Owner, Event>
+
+/** The last machine that passes this to `setup` is the client's. */
+export function methodsOf<Owner, Event>() {
+  const call = (method: string) =>
+    Object.assign(({ context, event }: Args<Methods, Event>) => context.owner[method]!(event), { method })
+  const calls = new Proxy<Record<string, unknown>>(
+    {},
+    { get: (made, name: string) => (made[name] ??= call(name)) },
+  )
+  return { guards: calls, actions: calls } as unknown as {
+    types: OwnerTypes<Owner, Event>
+    guards: Record<keyof Guards<Owner>, (args: Args<Owner, Event>) => boolean>
+    actions: Record<keyof Actions<Owner>, (args: Args<Owner, Event>) => void>
+  }
 }

@@ -7,8 +7,7 @@
  * OVERDUE means that the timeout has passed. If the session's creation isn't committed yet, that event only postpones the
  * expiry.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 
 /** The actions that `sessionLifeMachine` calls. Each applies to the session whose event is being handled. */
 export interface LifeContext {
@@ -36,7 +35,7 @@ export type LifeEvent =
   | { type: 'ENDED' }
 
 // The machine's input is a `LifeContext`. Each action calls that object's method of the same name.
-export const sessionLifeMachine = setup(methodsOf<LifeContext, LifeEvent>()).createMachine({
+export const sessionLifeMachine = setupMethods<LifeContext, LifeEvent>().createMachine({
   id: 'sessionLife',
   initial: 'opening',
   context: fromInput,

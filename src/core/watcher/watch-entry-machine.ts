@@ -5,8 +5,7 @@
  * state `standard`, and entries of the other two tables use `persistent` and `recursive`. `WatchTable` routes the events. It
  * never sends CHILDREN_CHANGED to the data table, and sends CHANGED to the child table only for a deletion.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../machine/methods-of.js'
+import { fromInput, setupMethods } from '../machine/methods-of.js'
 
 /** The actions that `watchEntryMachine` calls. Each applies to the watch whose event is being handled. */
 export interface WatchContext {
@@ -31,7 +30,7 @@ export type WatchEvent =
   | { type: 'REMOVE' }
 
 // The machine's input is a `WatchContext`. Each action calls that object's method of the same name.
-export const watchEntryMachine = setup(methodsOf<WatchContext, WatchEvent>()).createMachine({
+export const watchEntryMachine = setupMethods<WatchContext, WatchEvent>().createMachine({
   id: 'watch',
   initial: 'absent',
   context: fromInput,

@@ -4,8 +4,7 @@
  *
  * `ClientSessions` implements the guards and actions. Ordinary requests are no events of this machine.
  */
-import { setup } from 'xstate'
-import { fromInput, hostMethodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, setupHostMethods } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine, for any of a server's connections. */
 export interface ConnectionHost<Connection> {
@@ -69,7 +68,7 @@ export type ConnectionEvent =
   | { type: 'LOST' }
 
 // The input is a connection. Each guard or action calls its host's method of the same name.
-export const connectionMachine = setup(hostMethodsOf<HostedConnection, ConnectionEvent>()).createMachine({
+export const connectionMachine = setupHostMethods<HostedConnection, ConnectionEvent>().createMachine({
   id: 'connection',
   initial: 'awaitingHandshake',
   context: fromInput,

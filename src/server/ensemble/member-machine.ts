@@ -1,6 +1,5 @@
 /** The state machine of a member of an ensemble: it looks for a leader, leads or learns, and looks again. */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, setupMethods } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine. */
 export interface MemberContext {
@@ -44,7 +43,7 @@ export type MemberEvent =
   | { type: 'KILL' }
 
 // Each guard or action calls the input's method of the same name.
-export const memberMachine = setup(methodsOf<MemberContext, MemberEvent>()).createMachine({
+export const memberMachine = setupMethods<MemberContext, MemberEvent>().createMachine({
   id: 'member',
   initial: 'withoutLeader',
   context: fromInput,

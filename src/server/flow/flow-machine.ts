@@ -9,8 +9,7 @@
  * ends or changes, and TICK on the server's timer. `retry` doesn't end a wait: it only schedules another attempt to serve
  * the backlog.
  */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, setupMethods } from '../../core/machine/methods-of.js'
 import type { Client } from '../pipeline/session-order.js'
 
 export interface FlowEvent {
@@ -27,7 +26,7 @@ export type FlowHost = Record<Condition | Timeout, (event: FlowEvent) => boolean
   Record<Action | Eviction, (event: FlowEvent) => void>
 
 // Each guard or action calls the input's method of the same name.
-export const flowMachine = setup(methodsOf<FlowHost, FlowEvent>()).createMachine({
+export const flowMachine = setupMethods<FlowHost, FlowEvent>().createMachine({
   id: 'flow',
   initial: 'flowing',
   context: fromInput,
