@@ -18,7 +18,6 @@ import {
   type Request,
 } from '../vocabulary/index.js'
 import { type AclContext, decide, guards as aclGuards } from './acl-machine.js'
-import { aliasEarlierStates } from './earlier-states.js'
 
 export interface PermissionContext extends AclContext {
   /** The ACL to check, and a mask of `Perms` bits. The ACL must grant the client at least one of those permissions. */
@@ -246,5 +245,3 @@ export const permissionMachine = setup({
     NoAuth: { type: 'final', description: 'the request fails; connection and session continue' },
   },
 })
-
-aliasEarlierStates(permissionMachine)

@@ -34,7 +34,6 @@ import {
   mayCommit,
   sentVersion,
   withFirstVersion,
-  wouldSkipMembers,
 } from './leader-members.js'
 import { proposedBy, see, seenBy } from './members.js'
 import { append, applyAll, fastForward, flush, saveSnapshot } from './store.js'
@@ -189,7 +188,7 @@ export function synchronize(
  * allowed to if it has missed a reconfig that NEWLEADER can't tell it about (RECONFIGURATION-46).
  */
 export const isSynchronizing = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): boolean =>
-  learnerOf(leader, event.to)?.stage === 'synchronizing' && !wouldSkipMembers(leader, event)
+  learnerOf(leader, event.to)?.stage === 'synchronizing'
 
 export const refuseOutdated = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): LeaderContext =>
   refuse(leader, { from: to })

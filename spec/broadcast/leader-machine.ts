@@ -33,15 +33,15 @@ const joiningLearners = {
   // Despite its name, this event only means that the packets are ready to send. The learner has none of them yet.
   SYNCHRONIZED: [
     {
+      guard: 'wouldSkipMembers',
+      actions: 'refuseOutdated',
+      meta: { rule: 'RECONFIGURATION-46', clause: 'a', isException: true },
+    },
+    {
       guard: 'isSynchronizing',
       actions: 'sendSynchronization',
       description: 'by their last zxids, it sends DIFF, SNAP or TRUNC',
       meta: { rule: 'BROADCAST-37', way: 'normal' },
-    },
-    {
-      guard: 'wouldSkipMembers',
-      actions: 'refuseOutdated',
-      meta: { rule: 'RECONFIGURATION-46', clause: 'a', isException: true },
     },
   ],
 } as const

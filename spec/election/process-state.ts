@@ -70,12 +70,6 @@ export function timeoutsOf(
   return timeouts.filter((event) => step.can?.(state, event) ?? step(state, event) !== null)
 }
 
-/** @deprecated Use {@link timeoutsOf}, which also handles the states that a variant adds. */
-export function ownEvents({ value }: ElectionLocal): readonly ElectionEvent[] {
-  if (value === 'looking.settling') return [{ type: 'SETTLE' }]
-  return value === 'looking.collecting' ? [{ type: 'RESEND' }] : []
-}
-
 export const isLooking = ({ value }: { readonly value: string }): boolean => value.startsWith('looking')
 
 /** Appends a notification to a channel. If the channel is full, the notification replaces the newest one in it (ELECTION-75). */

@@ -9,8 +9,6 @@ export type Verifier = (servers: readonly Sid[]) => boolean
 /** An invariant of a quorum system over some voters. */
 export type QuorumInvariant = Invariant<[verifier: Verifier, voters: readonly Sid[]]>
 
-export { subsets as subsetsOf }
-
 const named = (servers: readonly Sid[]): string => `{${servers.join(', ')}}`
 
 export const quorumInvariants: readonly QuorumInvariant[] = [

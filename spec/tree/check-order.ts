@@ -105,9 +105,3 @@ export const findRefusal: Validator = (kind, asked) => {
   }
   return undefined
 }
-
-/** @deprecated Use {@link Validator}. */
-export type Judge = Validator
-
-/** @deprecated Use {@link findRefusal}. */
-export const judge = findRefusal

@@ -7,8 +7,6 @@ export const containerOwner = -(1n << 63n)
 
 /** The longest TTL, in milliseconds: 40 bits. */
 export const maxTtl = (1n << 40n) - 1n
-/** @deprecated Use {@link maxTtl}. */
-export const longestTtl = maxTtl
 
 const ttlOwner = -(1n << 56n)
 

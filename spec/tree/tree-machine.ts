@@ -100,8 +100,6 @@ export const treeMachine = setup({
   guards,
   actions: {
     keepRequest,
-    /** An alias of `keepRequest`, which users' variants of this machine may name. */
-    look: keepRequest,
     refuse: assign({
       outcome: (_, { err, rule }: { err: ErrorName; rule: string }) => ({ err: ErrorCode[err], rule }),
     }),

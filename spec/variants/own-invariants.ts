@@ -91,9 +91,3 @@ export const modelsWithInvariants = [
 export type OwnInvariant = {
   [Model in keyof ModelStates]: Invariant<ModelStates[Model]> & { readonly model: Model }
 }[keyof ModelStates]
-
-/**
- * @deprecated Use `modelsWithInvariants`.
- * @internal
- */
-export const judgedModels = modelsWithInvariants

@@ -3,8 +3,6 @@
  * that exist.
  */
 import { createMachine, type AnyStateMachine, type AnyStateNode } from 'xstate'
-import { noteAmbiguity } from './ambiguous-names.js'
-import { acceptEarlierStates, translateStates } from './earlier-names.js'
 import type { MachineAddition, MachinePatch, StateAddition, StatePatch } from './state-patch.js'
 import { type Change, VariantError } from './variant.js'
 
@@ -35,10 +33,7 @@ const transitionKeys = 'target guard actions reenter description meta'.split(' '
 export function patch<Machine extends AnyStateMachine = never, Brought extends string = never>(
   change: [Machine] extends [never] ? StatePatch : MachinePatch<Machine, Brought>,
 ): Change {
-  return acceptEarlierStates((machine) => {
-    const config = patchedState(machine, '', machine.config, translateStates(machine, change))
-    return remade(machine, withoutOrphans(machine.root, config, config))
-  })
+  return (machine) => remade(machine, patchedState(machine, '', machine.config, fields(change)))
 }
 
 /**
@@ -63,9 +58,7 @@ export function add<
   Brought extends string = never,
   Sent extends string = never,
 >(addition: [Machine] extends [never] ? StateAddition : MachineAddition<Machine, Brought, Sent>): Change {
-  return acceptEarlierStates((machine) =>
-    remade(machine, extendedState(machine, '', machine.config, translateStates(machine, addition))),
-  )
+  return (machine) => remade(machine, extendedState(machine, '', machine.config, fields(addition)))
 }
 
 function patchedState(machine: AnyStateMachine, path: string, config: Fields, change: Fields): Fields {
@@ -76,13 +69,13 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
     if (value === undefined) continue
     if (value === null) delete made[key]
     else if (key === 'states') {
-      const say = ['state', path === '' ? '' : `in ${path}`] as const
-      made[key] = patchedEach(machine, say, config[key], value, (state, patch, name) =>
+      const subject = ['state', path === '' ? '' : `in ${path}`] as const
+      made[key] = patchedEach(machine, subject, config[key], value, (state, patch, name) =>
         patchedState(machine, path === '' ? name : `${path}.${name}`, fields(state), fields(patch)),
       )
     } else if (key === 'on' || key === 'after') {
-      const say = [key === 'on' ? 'transition on' : 'transition after', `in ${place(path)}`] as const
-      made[key] = patchedEach(machine, say, config[key], value, (list, patch, event) =>
+      const subject = [key === 'on' ? 'transition on' : 'transition after', `in ${place(path)}`] as const
+      made[key] = patchedEach(machine, subject, config[key], value, (list, patch, event) =>
         patchedTransitions(machine, `${place(path)} on ${event}`, list, patch),
       )
     } else if (key === 'always') {
@@ -92,45 +85,6 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
     else made[key] = value
   }
   return made
-}
-
-/** Rules of side paths that a variant needn't know: their transitions don't keep it from removing a state or adding an event. */
-const optionalRules: readonly unknown[] = [
-  'SESSION-72',
-  'ELECTION-77',
-  'BROADCAST-66',
-  'BROADCAST-68',
-  'RECONFIGURATION-47',
-  'WIRE-80',
-  'CLIENT-85',
-  'LOCK-16',
-  'SEMAPHORE-17',
-  'BARRIER-15',
-  'QUEUE-12',
-  'TOPIC-12',
-]
-
-const isOptional = ({ meta }: Fields): boolean =>
-  [fields(meta)['rule']].flat().some((rule) => optionalRules.includes(rule))
-
-/** A state's patched definition, without the unchanged optional transitions whose target is gone from `root`. */
-function withoutOrphans(node: AnyStateNode, config: Fields, root: Fields): Fields {
-  const isGone = ({ path }: AnyStateNode): boolean =>
-    path.reduce<unknown>((state, name) => fields(fields(state)['states'])[name], root) === undefined
-  const on = { ...fields(config['on']) }
-  for (const [event, resolved] of node.transitions) {
-    const orphans = transitionList(fields(node.config.on)[event]).filter(
-      (transition, at) => isOptional(transition) && resolved[at]?.target?.some(isGone),
-    )
-    if (orphans.length === 0) continue
-    const kept = transitionList(on[event]).filter((transition) => !orphans.includes(transition))
-    if (kept.length === 0) delete on[event]
-    else on[event] = kept
-  }
-  const states = { ...fields(config['states']) }
-  for (const [name, inner] of Object.entries<AnyStateNode>(node.states))
-    if (name in states) states[name] = withoutOrphans(inner, fields(states[name]), root)
-  return { ...config, ...('on' in config && { on }), ...('states' in config && { states }) }
 }
 
 /** Fields are merged into the context, also into one that a function makes of the input. */
@@ -160,18 +114,6 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
   const before = transitionList(config)
   const turns = before.map((_, turn) => `#${turn + 1}`)
   const given = Object.entries(fields(change))
-  // Patches exist that count the inserted transition, and others that don't. Only the former can name a second one.
-  if (
-    before.length === 2 &&
-    isInserted(before[0]!) &&
-    given.every(([key]) => key === '#1' || !key.startsWith('#'))
-  ) {
-    if (given.some(([key]) => key === '#1'))
-      noteAmbiguity(
-        `machine ${machine.id}: in ${at}, '#1' alone changes the usual transition (BROADCAST-21); write '#2' for that one, or { '#1': …, '#2': {} } for a promoted observer's (RECONFIGURATION-47)`,
-      )
-    return [before[0], ...transitionList(patchedTransitions(machine, at, before[1], change))]
-  }
   if (given.every(([key]) => key.startsWith('#'))) {
     const made: (Fields | null)[] = [...before]
     for (const [turn, value] of given) {
@@ -181,17 +123,16 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
     }
     return made.filter((transition) => transition !== null)
   }
-  // A patch without a key such as `#1` applies to the first transition, if all others are marked `isException`.
-  const [first, ...exceptions] = before
-  if (first === undefined || !exceptions.every(isException))
+  // A patch without a key such as `#1` applies to the only transition that isn't marked `isException`.
+  const usual = before.length === 1 ? before : before.filter((each) => !isException(each))
+  if (usual.length !== 1)
     throw new Error(
       `machine ${machine.id}: ${at} has ${before.length} transitions; say which by its turn, as in { '#1': { … } }`,
     )
-  return [patchedTransition(machine, at, first, fields(change)), ...exceptions]
+  return before.map((each) =>
+    each === usual[0] ? patchedTransition(machine, at, each, fields(change)) : each,
+  )
 }
-
-/** The only transition that was released in front of an existing one: of the leader's OBSERVERINFO. */
-const isInserted = ({ meta }: Fields): boolean => fields(meta)['rule'] === 'RECONFIGURATION-47'
 
 const isException = ({ meta }: Fields): boolean => fields(meta)['isException'] === true
 
@@ -223,9 +164,8 @@ function extendedState(machine: AnyStateMachine, path: string, config: Fields, a
     } else if (key === 'on') {
       const events = { ...fields(config[key]) }
       for (const [event, added] of Object.entries(fields(value))) {
-        const before = transitionList(events[event])
-        if (!before.every(isOptional)) throw alreadyThere(machine, `${place(path)} on ${event}`)
-        events[event] = before.length === 0 ? added : [...transitionList(added), ...before]
+        if (Object.hasOwn(events, event)) throw alreadyThere(machine, `${place(path)} on ${event}`)
+        events[event] = added
       }
       made[key] = events
     } else {

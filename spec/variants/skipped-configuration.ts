@@ -1,23 +1,11 @@
 /** Apache ZooKeeper up to 3.9.6: a leader sends its pending configuration to a learner that lacks its active one. */
-import { type LeaderContext, type LeaderEvent, learnerOf } from '../broadcast/leader-context.js'
-import { named } from '../notation/named.js'
 import { provide } from './provide.js'
 import { defineVariant } from './variant.js'
-
-const { when } = named<LeaderContext, LeaderEvent>()
 
 export const variant = defineVariant({
   id: 'skipped-configuration',
   title: 'a learner that connects during two changes of the members skips the first',
   forbidden: ['RECONFIGURATION-46'],
   bounds: { model: 'reconfiguration', leaving: 0, late: true, undone: true, crashes: 0 },
-  machines: {
-    leader: provide({
-      guards: {
-        isSynchronizing: when<'SYNCHRONIZED'>(
-          (leader, { to }) => learnerOf(leader, to)?.stage === 'synchronizing',
-        ),
-      },
-    }),
-  },
+  machines: { leader: provide({ guards: { wouldSkipMembers: () => false } }) },
 })

@@ -2,7 +2,6 @@
 import type { AnyStateMachine, EventFrom, StateSchemaFrom } from 'xstate'
 import type { Taking } from '../notation/named.js'
 import type { Asks } from '../recipes/request.js'
-import type { EarlierAction, EarlierState } from './earlier-names.js'
 
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
@@ -29,7 +28,7 @@ export type TransitionPatch<Guard extends string = string, Action extends string
 }
 
 /**
- * Changes of the transitions for an event: of the only one, or by number as in diagrams (`'#2'`; null removes it), or a
+ * Changes of the transitions for an event: of the usual one, or by number as in diagrams (`'#2'`; null removes it), or a
  * new list.
  */
 export type TransitionsPatch<Guard extends string = string, Action extends string = string> =
@@ -75,12 +74,7 @@ export type MachinePatch<Machine extends AnyStateMachine, Brought extends string
 type NodePatch<Node, Transitions> = Omit<StatePatch, 'states' | 'on'> & {
   readonly on?: Transitions
   readonly states?: Node extends { readonly states: infer States }
-    ? {
-        readonly [Name in keyof States as Name | EarlierState<Name>]?: NodePatch<
-          States[Name],
-          Transitions
-        > | null
-      }
+    ? { readonly [Name in keyof States]?: NodePatch<States[Name], Transitions> | null }
     : never
 }
 
@@ -97,7 +91,7 @@ type NamesForEvent<Functions, On extends string> = {
     params: infer Params,
   ) => unknown
     ? [Taking<On>] extends [Params]
-      ? Name | EarlierAction<Name>
+      ? Name
       : never
     : never
 }[keyof Functions] &
@@ -112,6 +106,7 @@ export interface StateAddition {
   readonly type?: StatePatch['type']
   readonly states?: Readonly<Record<string, StateAddition>>
   readonly on?: Readonly<Record<string, NewTransition | readonly NewTransition[] | string>>
+  readonly always?: NewTransition | readonly NewTransition[] | string
   readonly entry?: Named | readonly Named[]
   readonly exit?: Named | readonly Named[]
   readonly description?: string

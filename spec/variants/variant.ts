@@ -6,7 +6,6 @@ import type { AnyStateMachine } from 'xstate'
 import type { Reactions, TransactionTypes } from '../files/replicas/release.js'
 import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
-import { acceptEarlierActions, acceptEarlierStates } from './earlier-names.js'
 import type { VariantBounds } from './model-bounds.js'
 import type { NewRequests, Samples } from './new-requests.js'
 import type { OwnGoal } from './own-goals.js'
@@ -155,5 +154,5 @@ export function varied<Machine extends AnyStateMachine>(
   const change = variant?.machines[machine.id]
   if (change === undefined) return machine
   // A change keeps the types of context, events and input.
-  return acceptEarlierActions(machine, acceptEarlierStates(change)(machine)) as Machine
+  return change(machine) as Machine
 }

@@ -4,7 +4,7 @@
  */
 import type { ArgumentKind, PlainArguments } from './field-kinds.js'
 import type { OperationName, operations, OperationWith } from './operations.js'
-import type { AskedAcl, Bytes, Zxid } from './records.js'
+import type { Bytes, Zxid } from './records.js'
 
 /** The value of each kind of argument. */
 export interface ArgumentValues extends PlainArguments {
@@ -42,14 +42,6 @@ export type MultiOp =
 
 /** The operations that can be parts of a `multiRead`. */
 export type MultiReadOp = RequestOf<OperationWith<{ partOf: 'multiRead' }>>
-
-export interface CreateFields {
-  readonly path: string
-  readonly data: Bytes | null
-  readonly acl: readonly AskedAcl[] | null
-  /** A {@link CreateMode} number; rules define the error for other values. */
-  readonly flags: number
-}
 
 /** A client's watches, which it sends when it reconnects. */
 export interface WatchesToSet {

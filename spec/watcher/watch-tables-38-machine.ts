@@ -21,6 +21,3 @@ export const watchTables38Machine = setup({
     ended: { type: 'final' },
   },
 })
-
-/** @deprecated Use {@link watchTables38Machine}. */
-export const watcherMachine = watchTables38Machine

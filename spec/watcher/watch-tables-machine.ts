@@ -223,6 +223,3 @@ export const watchTablesMachine = setup({
  * xstate.
  */
 export const watchesEffect = effectIn(watchTables)
-
-/** @deprecated Use {@link watchTablesMachine}. */
-export const watchesMachine = watchTablesMachine

@@ -60,20 +60,6 @@ test.serial('an id in replaces gets a warning unless the spec or the variant has
   t.regex(warnings.join('\n'), /^replaces names BRODCAST-31, .*did you mean BROADCAST-31\?$/)
 })
 
-const observerInfo = (change: string) =>
-  `patch({ states: { discovery: { states: { awaitingLearners: { on: { OBSERVERINFO: ${change} } } } } } })`
-const replacing = (...names: string[]) =>
-  `provide({ actions: { ${names.map((name) => `${name}: named().does((l) => l)`).join(', ')} } })`
-
-for (const [name, ambiguous, plain, advice] of [
-  ["'#1'", observerInfo("{ '#1': null }"), observerInfo("{ '#1': null, '#2': {} }"), /write '#2' for/],
-  ['refuse', replacing('refuse'), replacing('refuse', 'refuseNewerMembers'), /provide refuseNewerMembers/],
-] as const)
-  test.serial(`${name} has two meanings, and gets a warning with the form that has one`, async (t) => {
-    t.regex((await run(t, `machines: { leader: ${ambiguous} }`)).warnings.join('\n'), advice)
-    t.deepEqual((await run(t, `machines: { leader: ${plain} }`)).warnings, [])
-  })
-
 test.serial('a TypeError has its line, in an action, an invariant or a change', async (t) => {
   const place = /\(at\s+slip\.ts:6:\d+\)/
   for (const fields of [

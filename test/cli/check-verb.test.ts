@@ -56,7 +56,7 @@ test('flags give bounds to the models that have them, and say how to explore', a
     ...'--lease --servers 5 --walk --seed 7 --workers 2 --depth 30 --states 1000 --max-violations 3'.split(
       ' ',
     ),
-    ...'--checkpoint /tmp/kept --resume --model lease'.split(' '),
+    ...'--model lease'.split(' '),
   )
   t.deepEqual(asked, [
     {
@@ -68,11 +68,12 @@ test('flags give bounds to the models that have them, and say how to explore', a
         depth: 30,
         states: 1000,
         maxViolations: 3,
-        checkpoint: join('/tmp/kept/lease'),
-        resume: true,
+        resume: false,
       },
     },
   ])
+  const [resumed] = await ask(...'--checkpoint /tmp/kept --resume --model lease'.split(' '))
+  t.like(resumed!.options, { checkpoint: join('/tmp/kept/lease'), resume: true })
   t.is((await ask('--no-lease', '--model=lease'))[0]?.request.bounds['lease'], false)
 })
 
@@ -128,7 +129,7 @@ const wrong: readonly (readonly [args: string, message: RegExp])[] = [
   ['--bounds a=1', /^--bounds is only for models of your own/],
   ['--model ./a.ts --bounds a', /^--bounds takes name=value,name=value; found "a"/],
   ['extra', /unexpected argument "extra"/],
-  ['--rungs --depth 3', /^--raise-bounds explores all states at each bound/],
+  ['--raise-bounds --depth 3', /^--raise-bounds explores all states at each bound/],
 ]
 for (const [args, message] of wrong) {
   test(`refused: check ${args}`, async (t) => {

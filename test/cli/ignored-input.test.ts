@@ -60,26 +60,25 @@ test('a flag that would do nothing beside --compare is refused', (t) => {
     })
 })
 
-test('check warns about each flag that can have no effect, and keeps its exit code', async (t) => {
+test('check refuses each flag that can have no effect', async (t) => {
   // These paths may contain spaces, so they are inserted after the arguments are split.
   const paths: Record<string, string> = { DIR: temporaryFolder(t), FILE: temporaryFile(t, 'own.mjs', '') }
-  const warnedAbout = async (args: string) => {
-    const output = kept()
+  const check = (args: string) => {
     const words = args.split(' ').map((word) => paths[word] ?? word)
-    t.is(await checkWith(smallEngine([]), words, output, new AbortController().signal), 0, args)
-    return [...output.said().matchAll(/^warning: (--\S+) has no effect/gm)].map(([, name]) => name).join(' ')
+    return checkWith(smallEngine([]), words, kept(), new AbortController().signal)
   }
-  const expected = {
-    '--walk --checkpoint DIR --resume': '--checkpoint --resume',
-    '--walk --max-memory 500 --no-beyond': '--max-memory --no-beyond',
-    '--walk --guided --workers 2': '--workers',
-    '--no-beyond': '--no-beyond',
-    '--json --all': '--all',
-    '--lease --no-lease': '--lease',
-    '--model FILE --raise-bounds --minutes 1': '--raise-bounds --minutes',
-    '--checkpoint DIR --resume --max-memory 500 --workers 2 --all': '',
-    '--walk --guided --workers 1': '',
-    '--json --all --out DIR': '',
-  }
-  for (const [args, flags] of Object.entries(expected)) t.is(await warnedAbout(args), flags, args)
+  for (const [args, message] of Object.entries({
+    '--walk --checkpoint DIR --resume': /with --checkpoint/,
+    '--walk --max-memory 500': /with --max-memory/,
+    '--walk --guided --workers 2': /^--workers has no effect/,
+    '--lease --no-lease': /^--lease has no effect/,
+    '--model FILE --raise-bounds --minutes 1': /^--raise-bounds has no effect/,
+  }))
+    await t.throwsAsync(check(args), { message }, args)
+  for (const args of [
+    '--checkpoint DIR --resume --max-memory 500 --workers 2 --all',
+    '--walk --guided --workers 1',
+    '--json --all --verbose --no-beyond',
+  ])
+    t.is(await check(args), 0, args)
 })

@@ -1,7 +1,7 @@
 /** Transition coverage of a model-checking run. For a variant (a user's change of the spec), it also records which steps differed. */
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../core/machine/structure.js'
-import { allWaivers, type Waiver } from './waivers.js'
+import { fullExemptions, type Exemption } from './exemptions.js'
 import { type AddedVariable, AddedVariables } from './added-variables.js'
 import { type ExcusedDifference, ExcusedKinds } from './excused.js'
 import {
@@ -34,7 +34,7 @@ export interface CoverageSummary {
   /** Each kind of difference that `replaces` excused; absent if there is none. */
   readonly excused?: readonly ExcusedDifference[]
   /** The reasons for which some state didn't have to reach the goal; absent if there is none. */
-  readonly waived?: readonly Waiver[]
+  readonly waived?: readonly Exemption[]
   /** The variables that only the variant writes; absent if there is none. */
   readonly added?: readonly AddedVariable[]
   /** The requests that the model's clients send, in words. */
@@ -223,10 +223,10 @@ function trueInAny(parts: readonly Readonly<Record<string, boolean>>[]): Readonl
   return all
 }
 
-/** A summary with the waivers that its run has used. */
-export function withWaived(covered: CoverageSummary, used: Iterable<Waiver>): CoverageSummary {
+/** A summary with the exemptions that its run has used. */
+export function withWaived(covered: CoverageSummary, used: Iterable<Exemption>): CoverageSummary {
   const distinct = new Set(used)
-  const waived = allWaivers.filter((each) => distinct.has(each))
+  const waived = fullExemptions.filter((each) => distinct.has(each))
   return waived.length === 0 ? covered : { ...covered, waived }
 }
 

@@ -10,7 +10,7 @@
  *
  * Example of a log: `~4, 7, 9, ~7, goalMark, 9` says that state 4 leads to 7 and 9, and that 7 meets the goal and leads to 9.
  */
-import { allWaivers, type Waiver } from '../coverage/waivers.js'
+import { fullExemptions, type Exemption } from '../coverage/exemptions.js'
 
 const chunkBits = 16
 const wordsInChunk = 1 << chunkBits
@@ -21,16 +21,16 @@ const lastTryMark = goalMark - 1
 /** The goal holds, and all requests of clients are served. */
 const doneMark = goalMark - 2
 /** The smallest mark. Each waiver has one, from here up to `doneMark`. */
-const firstMark = doneMark - allWaivers.length
+const firstMark = doneMark - fullExemptions.length
 
 /** What a state means for the goal. */
-export type Mark = 'goal' | 'done' | 'last try' | Waiver
+export type Mark = 'goal' | 'done' | Exemption
 
 const marks = {
   goal: goalMark,
   done: doneMark,
   'last try': lastTryMark,
-  ...Object.fromEntries(allWaivers.map((waiver, at) => [waiver, firstMark + at])),
+  ...Object.fromEntries(fullExemptions.map((waiver, at) => [waiver, firstMark + at])),
 } as Readonly<Record<Mark, number>>
 const notAskedMark = marks['not asked']
 const isWaiver = (mark: number): boolean => mark >= firstMark && mark < doneMark
@@ -54,8 +54,8 @@ const noResults = new Uint8Array(0)
 
 /** One thread's records, in chunks of a fixed size. */
 export class EdgeLog {
-  /** The waivers of the states that {@link reach} has let pass without a path to the goal. */
-  readonly waived = new Set<Waiver>()
+  /** The exemptions of the states that {@link reach} has let pass without a path to the goal. */
+  readonly waived = new Set<Exemption>()
   private chunks: Int32Array[] = []
   private length = 0
   /** The state whose record is being written. */
@@ -157,7 +157,7 @@ export class EdgeLog {
         if (results[~word] === 0 && isMatch) {
           results[~word] = aim === 'standstill' ? atStandstill : reachesGoal
           found++
-          if (isWaivedBy(aim, mark)) this.waived.add(allWaivers[mark - firstMark]!)
+          if (isWaivedBy(aim, mark)) this.waived.add(fullExemptions[mark - firstMark]!)
         }
         if (results[~word] === reachesGoal) keptFrom = recordEnd
         recordEnd = keptFrom

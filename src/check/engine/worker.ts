@@ -87,7 +87,7 @@ export class ExplorerWorker {
     this.explorer.receive(new BatchUnpacker(this.space).unpack(batch), which)
   }
 
-  /** The transitions taken, and the waivers that the liveness check has needed so far. */
+  /** The transitions taken, and the exemptions that the liveness check has needed so far. */
   covered(): CoverageSummary {
     return withWaived(this.space.coverage(), this.explorer.edges.waived)
   }

@@ -4,7 +4,6 @@ import { StateMachine, type AnyStateMachine } from 'xstate'
 import { changedProtocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { type Change, type Variant, VariantError } from '../../../spec/variants/variant.js'
-import { acceptEarlierStates } from '../../../spec/variants/earlier-names.js'
 import { modelsWithInvariants } from '../../../spec/variants/own-invariants.js'
 import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
@@ -201,7 +200,7 @@ function tryChange(id: string, change: Change, machines: readonly AnyStateMachin
   }
   let made: unknown
   try {
-    made = acceptEarlierStates(change)(machine)
+    made = change(machine)
   } catch (error) {
     const hint =
       error instanceof VariantError ? didYouMean(error.wrong, error.known) : formatErrorPlace(error)

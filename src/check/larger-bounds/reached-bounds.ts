@@ -3,7 +3,7 @@
  * fields. Bounds are size limits, such as 3 servers and 1 crash. A variant is a user's change of the spec.
  */
 import type { Counterexample } from '../model/counterexample.js'
-import type { Waiver } from '../coverage/waivers.js'
+import type { Exemption } from '../coverage/exemptions.js'
 import type { EstimatedBounds } from './bounds-search.js'
 import type { Bounds } from './raise-bounds.js'
 
@@ -45,7 +45,7 @@ export interface LargerBoundsResult {
   /** The largest small corners. All their states were explored. */
   readonly small: readonly Bounds[]
   /** Why some states at larger bounds didn't have to reach the goal. */
-  readonly waived?: readonly Waiver[]
+  readonly waived?: readonly Exemption[]
   /** The bounds at which the search's step budget cut the exploration (`states`) or the random walks short. */
   readonly overBudget?: { readonly states: readonly Bounds[]; readonly walks: readonly Bounds[] }
   readonly broken: Counterexample | null

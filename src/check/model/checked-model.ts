@@ -1,5 +1,5 @@
 /** Wraps a user's model, and validates every value that its functions return. The checker then sees only frozen plain data. */
-import { excuses } from '../coverage/waivers.js'
+import { excuses } from '../coverage/exemptions.js'
 import { canonical, isFields } from '../values/canonical.js'
 import { describeValue, fromPlain, toPlain, UnsupportedValue } from '../values/user-values.js'
 import { InputError } from './input-error.js'

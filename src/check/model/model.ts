@@ -5,10 +5,9 @@
 import type { Coverage } from '../coverage/coverage.js'
 import type { RecipePicture } from './recipe-picture.js'
 import type { ShownState } from './shown.js'
-import type { Waiver } from '../coverage/waivers.js'
+import type { Exemption } from '../coverage/exemptions.js'
 
-/** @deprecated Use {@link StepDescription}. */
-export type Told = StepDescription
+export type { Exemption }
 
 /** The result of {@link Model.tell}. */
 export interface StepDescription {
@@ -146,18 +145,6 @@ export interface Vocabulary<State, Action> {
   /** The result of the opening, in a few words. */
   cameTo?(state: State): string
 }
-
-/**
- * Why the goal need not be reachable. `over`: the bounds allow no attempt. `last try`: they allow only the current one,
- * so reaching `over` is enough. All successors of a `last try` are one too, or `over`.
- */
-export type Excuse = 'over' | 'last try'
-
-/**
- * An {@link Excuse}, or the reason that a built-in model gives in place of `over`. `not asked` exempts a state, but reaching it
- * is not enough for a `last try`.
- */
-export type Exemption = Excuse | Waiver
 
 /** A bounded liveness property: from every reachable state, some path without faults leads to a state that holds. */
 export interface Goal<State, Action> {

@@ -6,7 +6,6 @@
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import { type Hashes, SlotHashes } from '../values/fingerprint.js'
 import type { Exemption, Model } from './model.js'
-import type { Waiver } from '../coverage/waivers.js'
 
 export type AnyModel = Model<unknown, unknown>
 
@@ -77,7 +76,7 @@ export abstract class Space {
   abstract readonly kinds: readonly string[]
 
   /** The reasons for which walks have stopped looking for the goal. */
-  readonly waivedInWalks = new Set<Waiver>()
+  readonly waivedInWalks = new Set<Exemption>()
 
   /** Whether fingerprints are computed. Random walks don't need them. */
   hasFingerprints = true

@@ -1,5 +1,5 @@
 /** An interpreter for replaying counterexamples: steps an unencoded model through given actions, and describes each step. */
-import { isOver } from '../coverage/waivers.js'
+import { isOver } from '../coverage/exemptions.js'
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Counterexample, ModelRequest, PathStep, Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown } from '../model/findings.js'

@@ -20,7 +20,7 @@ import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
 import { formatWithinProof, type ProofComparison } from '../proof/within-proof.js'
 import type { UncheckedParts } from '../model/model-options.js'
-import { type Waiver, waivers } from '../coverage/waivers.js'
+import { type Exemption, exemptedStates } from '../coverage/exemptions.js'
 import type { Look } from '../../base/text/colors.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 import { formatAdvice, type UpgradeAdvice } from '../upgrade/upgrade-advice.js'
@@ -72,7 +72,6 @@ export function formatResult(
   const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`
   const rows = summaryRows(request, result, additions)
   const lines = [
-    // Programs match the beginning of this line, so the proof comes last.
     `${dye(`${result.verdict}:`)} ${paint.strong(head)}${isOutside ? paint.old('; it leaves the proof') : ''}`,
     ...formatRows(rows, look),
   ]
@@ -206,8 +205,8 @@ function formatWithoutFaults({ verdict, distinct }: NonNullable<ResultAdditions[
     : `explored first without: ${verdict}, ${amount(distinct)} states; then with them`
 }
 
-const formatWaived = (waived: readonly Waiver[]): string =>
-  `the goal is not required where ${waived.map((each) => waivers[each]).join('; nor where ')}`
+const formatWaived = (waived: readonly Exemption[]): string =>
+  `the goal is not required where ${waived.map((each) => exemptedStates[each]).join('; nor where ')}`
 
 const formatExcused = (difference: ExcusedDifference): string =>
   `${difference.rule}: ${formatDecisions(difference)}. Example: ${difference.example}`

@@ -2,7 +2,7 @@
  * The reference semantics of a `Network` (processes, channels, and an environment called the world), as an unoptimized `Model`.
  * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
-import { excuseFor } from '../coverage/waivers.js'
+import { excuseFor } from '../coverage/exemptions.js'
 import { canonical, deedOf, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, StepDescription, ToldMessage, TracedEvent } from '../model/model.js'
 import { channelName, formatPart } from '../model/changes.js'

@@ -5,7 +5,7 @@
  */
 import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
-import { excuseFor } from '../coverage/waivers.js'
+import { excuseFor } from '../coverage/exemptions.js'
 import type { Exemption } from '../model/model.js'
 import type { AnyModel, Components, SuccessorCallback, Space } from '../model/space.js'
 import { type Hashes, mixLow } from '../values/fingerprint.js'

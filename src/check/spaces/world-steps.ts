@@ -4,7 +4,7 @@
  */
 import { deedOf } from '../values/canonical.js'
 import type { Exemption } from '../model/model.js'
-import { excuses } from '../coverage/waivers.js'
+import { excuses } from '../coverage/exemptions.js'
 import type { WorldStep } from '../model/network.js'
 import { Column, Pool, TupleTable } from '../values/int-tables.js'
 import type { Part } from '../model/in-parts.js'

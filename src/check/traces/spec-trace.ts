@@ -14,19 +14,7 @@ export interface TracedState {
 
 export function traceOf(space: Space, { start, codes }: Path): readonly TracedState[] {
   const actions = codes.map((code) => space.action(code))
-  const states = tracePath(space.plain, space.decode(start), actions)
-  return space.plain.name === 'reconfiguration' ? withoutLearnersVersions(states) : states
-}
-
-/** Programs compare whole packets and states, and the format has no `configVersion`. The learner's own state has that version. */
-const withoutLearnersVersions = (states: readonly TracedState[]) =>
-  withoutKey(states, 'configVersion') as readonly TracedState[]
-
-function withoutKey(value: unknown, key: string): unknown {
-  if (Array.isArray(value)) return value.map((each) => withoutKey(each, key))
-  if (!isFields(value)) return value
-  const kept = Object.entries(value).filter(([name]) => name !== key)
-  return Object.fromEntries(kept.map(([name, held]) => [name, withoutKey(held, key)]))
+  return tracePath(space.plain, space.decode(start), actions)
 }
 
 /** The states of a path, from its first one by its actions. */

@@ -37,9 +37,9 @@ function mapWithin<Value>(value: Value, replace: (record: Fields) => Fields): Va
   ) as Value
 }
 
-/** A variant's machines copy every field, so only its `keeps` can tell which ones it knows. Without that list, it keeps all. */
+/** A variant's machines copy every field, so only its `keeps` can tell which ones it knows. */
 export const keepsField = (version: Variant | undefined, name: string): boolean =>
-  version !== undefined && (version.keeps?.includes(name) ?? true)
+  version?.keeps?.includes(name) ?? false
 
 /** The old version's model. */
 export function withDroppedFields(network: ServerNetwork, version: Variant | undefined): ServerNetwork {

@@ -22,8 +22,6 @@ export interface Flag<Value = unknown> {
   readonly isUnlisted?: true
   /** The title of the group of flags that begins with this one in the help. */
   readonly heading?: string
-  /** A deprecated name that is still accepted. */
-  readonly alias?: string
 }
 
 export const toggle = (about: string): Flag<boolean> => ({ about, read: () => true, default: false })
@@ -42,8 +40,6 @@ export function required<Value>(flag: Flag<Value | undefined>, missing: string):
 }
 
 export const under = <Value>(heading: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, heading })
-
-export const formerly = <Value>(alias: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, alias })
 
 /** The file that a verdict is about. If the last of two counted, the run would pass without checking the first. */
 export function checkedFile(label: string, about: string) {

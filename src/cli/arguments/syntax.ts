@@ -80,12 +80,10 @@ const helpWidth = 120
 
 export function formatHelp(syntax: Syntax, args: readonly string[] = []): string {
   const rows = Object.entries(allFlags(syntax)).flatMap(([name, flag]) => {
-    const { label, about, alias, isUnlisted, heading } = flag
-    if (isUnlisted) return []
-    const value = label === undefined ? '' : ` ${label}`
-    const row = { cells: [`  --${name}${value}`, about], heading }
-    if (alias === undefined) return [row]
-    return [row, { cells: [`  --${alias}${value}`, `deprecated name of --${name}`], heading: undefined }]
+    const { label, about, isUnlisted, heading } = flag
+    return isUnlisted
+      ? []
+      : { cells: [`  --${name}${label === undefined ? '' : ` ${label}`}`, about], heading }
   })
   const indent = columnWidths(rows.map(({ cells }) => cells))[0]! + 2
   const lines = rows.map(({ cells: [usage = '', about = ''], heading }, at) => {
@@ -109,8 +107,7 @@ function splitArguments(
       positional.push(shippedFile(argument))
       continue
     }
-    const [, dashes, typed = '', inline] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(argument)!
-    const name = Object.keys(flags).find((each) => flags[each]!.alias === typed) ?? typed
+    const [, dashes, name = '', inline] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(argument)!
     if (!Object.hasOwn(flags, name)) {
       const meant = nearest(name, Object.keys(flags))
       throw new UsageError(`unknown flag ${dashes}${name}${meant ? `; did you mean --${meant}?` : ''}`)

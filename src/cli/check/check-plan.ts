@@ -103,7 +103,7 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
     out: flags.out,
     json: flags.json,
     verbose: flags.verbose,
-    ...(flags['raise-bounds'] || flags.rungs ? { minutes: flags.minutes } : {}),
+    ...(flags['raise-bounds'] ? { minutes: flags.minutes } : {}),
     beyond: !flags['no-beyond'] && !isUpgrade,
     ...(isUpgrade && {
       upgrade: { flagged: [...flags.given.keys()], hasWalks: !flags['no-beyond'], replicas },

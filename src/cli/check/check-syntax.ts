@@ -38,7 +38,6 @@ const own = {
     'exit with 3 unless the protocol that zoospec prove has proved safe allows every explored step, also at larger bounds',
   ),
   'raise-bounds': flag.toggle('keep raising the bounds until a violation is found, or --minutes have passed'),
-  rungs: flag.toggle('alias of --raise-bounds'),
   minutes: flag.whole('N', 'with --raise-bounds: spend at most N minutes on each model', { default: 5 }),
   bounds: flag.adding(flag.text('LIST', 'set the bounds of a model of your own, as name=value,name=value')),
   depth: flag.whole('N', 'stop at paths of N steps (default: no limit)'),
@@ -86,7 +85,6 @@ const own = {
 
 export type CheckFlags = Values<typeof own>
 
-const raising = ['raise-bounds', 'rungs'] as const
 const oneWalk =
   "--guided needs --walk. It takes one walk, so it can't be combined with --shard, --report, --after or --depth"
 
@@ -113,21 +111,35 @@ comparison that --proof asks for didn't pass.`,
       { flag: 'seed', needs: 'walk', message: '--seed needs --walk: nothing else is random' },
       { flag: 'guided', needs: 'walk', message: oneWalk },
       { flag: 'guided', excludes: ['shard', 'report', 'after', 'depth'], message: oneWalk },
-      { flag: 'minutes', needs: raising },
       {
-        flag: raising,
+        flag: 'walk',
+        excludes: ['checkpoint'],
+        message: "--walk can't be combined with --checkpoint; to continue, use a new --seed",
+      },
+      {
+        flag: 'walk',
+        excludes: ['max-memory'],
+        message: "--walk can't be combined with --max-memory; limit the walks with --states",
+      },
+      { flag: 'minutes', needs: 'raise-bounds' },
+      {
+        flag: 'raise-bounds',
         excludes: ['walk', 'depth', 'states', 'checkpoint'],
         message: "--raise-bounds explores all states at each bound; it can't be combined with {other}",
       },
-      { flag: raising, excludes: ['no-beyond'], message: "--raise-bounds and {other} can't be combined" },
+      {
+        flag: 'raise-bounds',
+        excludes: ['no-beyond'],
+        message: "--raise-bounds and {other} can't be combined",
+      },
       {
         flag: 'proof',
         excludes: ['walk', 'depth', 'states', 'checkpoint', 'cluster', 'shard'],
         message: "--proof explores every state in one run; it can't be combined with {other}",
       },
       { flag: 'upgrade', needs: 'variant', message: '--upgrade needs --variant FILE: the new version' },
-      { flag: 'upgrade', excludes: ['walk', 'proof', 'checkpoint', 'cluster', 'shard', ...raising] },
-      { flag: 'cluster', excludes: ['walk', 'workers', ...raising, 'resume', 'report'] },
+      { flag: 'upgrade', excludes: ['walk', 'proof', 'checkpoint', 'cluster', 'shard', 'raise-bounds'] },
+      { flag: 'cluster', excludes: ['walk', 'workers', 'raise-bounds', 'resume', 'report'] },
       {
         flag: 'cluster',
         needs: 'shard',

@@ -135,9 +135,9 @@ export async function checkUpgrade(
   if (requests.length + replicas.length === 0)
     return open(unmixed ?? 'no model of this check mixes versions of a changed machine')
 
-  if (variant.from !== undefined && variant.from.keeps === undefined)
+  if (requests.some(({ bounds }) => bounds['lagging'] === true))
     output.aside.write(
-      `warning: ${variant.from.id} has no keeps, so old servers are assumed to store and pass on every new field of a transaction or vote. Apache drops unknown fields; to check that, add keeps: [] to the variant in from\n`,
+      '--lagging applies only without old servers: mixed ensembles start before the first election\n',
     )
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)

@@ -2,7 +2,6 @@
 import { Console } from 'node:console'
 import { join } from 'node:path'
 import type { AnyStateMachine } from 'xstate'
-import { findAmbiguities } from '../../../spec/variants/ambiguous-names.js'
 import { varied } from '../../../spec/variants/variant.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
@@ -24,7 +23,7 @@ import { planChecks, type CheckPlan } from './check-plan.js'
 import { proofCodeOf } from './check-proof.js'
 import { checkSyntax } from './check-syntax.js'
 import { checkUpgrade } from './check-upgrade.js'
-import { findIgnoredFlags } from './ignored-flags.js'
+import { refuseIgnoredFlags } from './ignored-flags.js'
 import { formatVerdict, showTotal } from './last-lines.js'
 import { adviseOnReplaces } from './missing-replaces.js'
 import { ModelChecks } from './model-checks.js'
@@ -47,7 +46,7 @@ export async function checkWith(
 ): Promise<number> {
   const { flags } = parseArguments(checkSyntax(on.models), args)
   const plans = await planChecks(flags, on.models)
-  for (const warning of await findIgnoredFlags(on, flags, plans)) output.aside.write(`warning: ${warning}\n`)
+  await refuseIgnoredFlags(on, flags, plans)
   const part = partOf(flags)
   const { cluster, out } = flags
   const reports: PlanReport[] = []
@@ -149,7 +148,7 @@ function warnOfSlips({ requests, variant }: CheckPlan, { checked }: CheckedPlan,
 const warningsOf = ({ root }: AnyStateMachine): readonly string[] =>
   findIgnoredKeys(root).map(formatIgnoredKey)
 
-/** Warns of ambiguous names and of keys without an effect, in a variant's machines, or in a recipe of one's own. */
+/** Warns of keys without an effect, in a variant's machines, or in a recipe of one's own. */
 async function warnOfKeys(on: Engine, { requests, variant }: CheckPlan, { aside }: Output): Promise<void> {
   const request = requests[0]!
   const recipe = (await on.optionsOfFile(request.model)) && (await loadRecipeMachine(request))
@@ -157,9 +156,6 @@ async function warnOfKeys(on: Engine, { requests, variant }: CheckPlan, { aside 
     ? warningsOf(recipe)
     : specMachines
         .filter(({ id }) => variant?.machines[id] !== undefined)
-        .flatMap((machine) => [
-          ...findAmbiguities(() => varied(machine, variant)),
-          ...warningsOf(varied(machine, variant)),
-        ])
+        .flatMap((machine) => warningsOf(varied(machine, variant)))
   for (const warning of warnings) aside.write(`warning: ${request.variant ?? request.model}: ${warning}\n`)
 }

@@ -8,7 +8,6 @@ import { runClientSuite } from '../../conform/client/run-client-suite.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { baselineOf } from '../conform/baseline-argument.js'
-import { warnOfIgnoredFlags } from '../conform/ignored-flags.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { printReport, reportFlags } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
@@ -37,10 +36,10 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       { max: 999 },
     ),
     seed: flag.whole('N', 'with --minutes: use this random seed, to repeat an earlier run', { max: 1e9 }),
-    'reply-timeout': flag.formerly(
-      'patience',
-      flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),
-    ),
+    'reply-timeout': flag.whole('S', 'seconds to wait for a reply or a connection', {
+      max: 999,
+      default: 15,
+    }),
     'at-once': flag.whole('N', 'how many cases run concurrently, each with its own client and servers', {
       max: 999,
       default: 4,
@@ -64,7 +63,6 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const { flags } = parseArguments(syntax, args)
   const { launch, only, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
   if (!launch.includes('{servers}')) throw new UsageError(needsLaunch)
-  warnOfIgnoredFlags(flags.given, [], output)
   const command = launch.replaceAll('{adapters}', adapters)
   const cases = selectByName(allClientCases, only)
   const random = { seed, milliseconds: 60_000 * minutes }

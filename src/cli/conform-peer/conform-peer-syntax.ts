@@ -3,7 +3,6 @@ import { peerLevels } from '../../conform/peer/cases/index.js'
 import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, type Values } from '../arguments/syntax.js'
-import type { IgnoredFlag } from '../conform/ignored-flags.js'
 import { reportFlags } from '../conform/write-report.js'
 import { partFlags } from '../part/part-flags.js'
 import { unexpected } from '../usage.js'
@@ -51,10 +50,7 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       { min: 0, max: 9999, default: 20 },
     ),
     'tick-time': flag.whole('MS', 'tickTime of the servers in milliseconds', { max: 60_000, default: 200 }),
-    'reply-timeout': flag.formerly(
-      'patience',
-      flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
-    ),
+    'reply-timeout': flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
     'at-once': flag.whole('N', 'how many cases run concurrently, each with its own server', {
       max: 100,
       default: 4,
@@ -119,13 +115,9 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       needs: 'walks',
       message: '--after needs --walks: only generated schedules continue from others',
     },
+    { flag: ['seed', 'shorten'], needs: ['walks', 'walk'] },
   ],
 })
-
-export const ignoredFlags: readonly IgnoredFlag[] = [
-  { flag: 'seed', without: ['walks', 'walk'] },
-  { flag: 'shorten', without: ['walks', 'walk'] },
-]
 
 export type PeerFlags = Values<typeof syntax.flags>
 

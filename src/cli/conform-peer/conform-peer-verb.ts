@@ -13,7 +13,6 @@ import type { Result } from '../../conform/suite/result.js'
 import { failsRun, type Waivers } from '../../conform/suite/verdict.js'
 import { parseArguments } from '../arguments/syntax.js'
 import { baselineOf } from '../conform/baseline-argument.js'
-import { warnOfIgnoredFlags } from '../conform/ignored-flags.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { compared, printReport } from '../conform/write-report.js'
 import { readMerged } from '../part/merged-report.js'
@@ -21,7 +20,7 @@ import { partOf, type Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { requireShell } from '../usage.js'
-import { ignoredFlags, syntax, type PeerFlags } from './conform-peer-syntax.js'
+import { syntax, type PeerFlags } from './conform-peer-syntax.js'
 
 export { syntax }
 
@@ -33,7 +32,6 @@ export function main(args: readonly string[]): Promise<number> {
 
 export async function conformPeerWith(args: readonly string[], output: Output): Promise<number> {
   const { flags } = parseArguments(syntax, args)
-  warnOfIgnoredFlags(flags.given, ignoredFlags, output)
   requireShell('conform peer')
   try {
     if (flags.real === undefined) return await runScripted(flags, output)

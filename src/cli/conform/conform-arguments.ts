@@ -20,7 +20,6 @@ import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { requireShell, UsageError } from '../usage.js'
-import type { IgnoredFlag } from './ignored-flags.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
 import { ensembleProvider } from '../../server/config/settings/server-settings.js'
@@ -100,10 +99,10 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       'run the cases on this second server too, and print only where the two servers differ',
       readAddresses,
     ),
-    'reply-timeout': flag.formerly(
-      'patience',
-      flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
-    ),
+    'reply-timeout': flag.whole('S', 'seconds to wait for a reply', {
+      max: 9999,
+      default: defaultReplyTimeout / 1000,
+    }),
     'at-once': flag.whole('N', 'how many cases run concurrently, each with up to three connections', {
       max: 9999,
       default: 12,
@@ -166,14 +165,11 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       needs: 'exec-kill',
       message: '--exec-pause also needs --exec-kill and --exec-start',
     },
+    { flag: 'seed', needs: 'minutes' },
+    { flag: 'launch', excludes: execFlags },
+    { flag: 'compare', excludes: ['class', 'details'] },
   ],
 })
-
-export const ignoredFlags: readonly IgnoredFlag[] = [
-  { flag: 'seed', without: ['minutes'] },
-  { flag: 'class', with: ['compare'] },
-  ...execFlags.map((name) => ({ flag: name, with: ['launch'] })),
-]
 
 type Flags = Values<typeof syntax.flags>
 

@@ -16,8 +16,7 @@ import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { baselineOf } from './baseline-argument.js'
 import { withCaseProgress } from './case-progress.js'
-import { type ConformArguments, ignoredFlags, parseWithoutCases, withCases } from './conform-arguments.js'
-import { warnOfIgnoredFlags } from './ignored-flags.js'
+import { type ConformArguments, parseWithoutCases, withCases } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
 import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
@@ -47,7 +46,6 @@ export async function conformWith(
   }
   const { flags } = parsed
   const { launch } = flags
-  warnOfIgnoredFlags(flags.given, ignoredFlags, output)
   try {
     // The other suites take long to load.
     if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)

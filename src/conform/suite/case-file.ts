@@ -70,7 +70,22 @@ export function parseProgram(text: string, file: string): readonly Case[] {
   return parseCases(lines.join('\n'), file, `# ${unnamed}`)
 }
 
-/** Throws {@link CaseFileError}. @param before the heading of commands before the first heading */
+/**
+ * Parses a case file. A case has only the clients' commands, since the spec computes the expected replies.
+ * @param file the file's name, for errors and reports
+ * @param before the heading of commands before the first heading
+ * @throws CaseFileError with the file and line of an invalid heading or command
+ * @example
+ * ```js
+ * import { parseCases } from 'zoospec/conform'
+ *
+ * const text = `# TREE-38: a name is taken for all clients
+ * a: create /x
+ * b: create /x`
+ * const [own] = parseCases(text, 'own-cases.txt')
+ * console.log(own.rules, own.steps.length) // [ 'TREE-38' ] 2
+ * ```
+ */
 export function parseCases(text: string, file: string, before?: string): readonly Case[] {
   const drafts: Draft[] = []
   const lines = normalizeUnquotedSpaces(text.replace(/^\uFEFF/, '')).split('\n')

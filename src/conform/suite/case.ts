@@ -64,7 +64,7 @@ export interface Step {
   readonly line: number
 }
 
-/** A conformance test. `public-case.ts` converts it from and to the `Case` of `zoospec/conform`. */
+/** A conformance test. */
 export type Case = StepsCase | BytesCase | CrashCase | ReplicationCase | FilesCase
 
 /** Clients run its steps. */

@@ -34,8 +34,6 @@ export interface Result {
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */
   readonly choices?: readonly Choice[]
-  /** @deprecated It is never set: such a case runs alone. */
-  readonly countsZxids?: boolean
   /** The variant that the target is tested against has decided otherwise than the spec. */
   readonly differsFromSpec?: true
   readonly seconds: number

@@ -27,8 +27,6 @@ export interface SuiteOptions extends VisitOptions {
   readonly ended?: (result: Result) => void
   /** @internal How often a hand-written race runs, unless it fails. */
   readonly raceRounds?: number
-  /** @deprecated Use `replyTimeout`. */
-  readonly patience?: number
 }
 
 /** A case, and its place among the results. */
@@ -43,9 +41,9 @@ export interface SuiteRun {
   /** Operations that fail when tried alone, and the loss of the server. The cases that they prevent are skipped. */
   readonly faults: readonly Result[]
   readonly results: readonly Result[]
-  /** Whether the server has survived all probes. */
+  /** @internal Whether the server has survived all probes. */
   readonly hasProbed?: boolean
-  /** Set if the server is down for good. */
+  /** @internal Set if the server is down for good. */
   readonly lost?: Outage | undefined
 }
 
@@ -56,7 +54,7 @@ export interface SuiteRun {
 export async function runSuite(
   addresses: Address | readonly Address[],
   cases: readonly Case[],
-  { atOnce = 12, ended, patience, raceRounds = 1, ...given }: SuiteOptions = {},
+  { atOnce = 12, ended, raceRounds = 1, ...given }: SuiteOptions = {},
   spares: readonly SpareTarget[] = [],
 ): Promise<SuiteRun> {
   const outages: Outage[] = []
@@ -67,7 +65,6 @@ export async function runSuite(
     given.onOutage?.(outage)
   }
   const options: VisitOptions = {
-    ...(patience !== undefined && { replyTimeout: patience }),
     ...given,
     onOutage,
   }

@@ -421,11 +421,10 @@ export class LeaderRole implements LearnersLeader {
 
   /**
    * BROADCAST-69: whether a slow learner stays connected although its unsent bytes exceed `backlogLimit`. With
-   * `stallTimeout` set, the server delays writes for such a learner, as long as the learner shows signs of life. `patience`
-   * is the deprecated name of `stallTimeout`.
+   * `stallTimeout` set, the server delays writes for such a learner, as long as the learner shows signs of life.
    */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
-    const { patience, stallTimeout = patience, tickTime } = this.options
+    const { stallTimeout, tickTime } = this.options
     if (stallTimeout === undefined) return false
     // A learner can't answer while it saves a snapshot, so during synchronization only `initLimit` applies.
     if (stage !== stages.uptodate) return true
@@ -481,7 +480,7 @@ export class LeaderRole implements LearnersLeader {
     const sent = this.learners
       .all()
       .filter(({ stage, isReceivingSnapshot }) => isReceivingSnapshot && stage === stages.synchronizing)
-    return sent.length >= (this.options.maxSnapshots ?? this.options.mostSnapshots ?? Infinity)
+    return sent.length >= (this.options.maxSnapshots ?? Infinity)
   }
 
   /**

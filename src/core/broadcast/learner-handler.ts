@@ -264,14 +264,4 @@ export class LearnerHandler implements LearnerHandlerContext {
   private sizeOf(message: LeaderMessage): number {
     return 'transaction' in message ? plainSize + this.leader.sizeOf(message.transaction) : plainSize
   }
-
-  /** @deprecated Use `isReceivingSnapshot`. */
-  get isSentSnapshot(): boolean {
-    return this.isReceivingSnapshot
-  }
-
-  /** @deprecated Use `awaitedReconfiguration`. */
-  get awaited(): Zxid | undefined {
-    return this.awaitedReconfiguration
-  }
 }

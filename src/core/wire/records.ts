@@ -3,9 +3,6 @@ import { type Acl, type AskedAcl, type Id, openAcl, type Stat } from '../../../s
 import type { JuteReader } from './jute-reader.js'
 import { JuteWriter } from './jute-writer.js'
 
-/** Bytes of a Stat. */
-export const statSize = 68
-
 export function readStat(reader: JuteReader): Stat {
   return {
     czxid: reader.long(),

@@ -4,7 +4,7 @@ import test from 'ava'
 import { maxTrapStates } from '../../../src/check/engine/find-trap.js'
 import { requestOf } from '../../../src/check/io/explore-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
-import type { Excuse, Model } from '../../../src/check/model/model.js'
+import type { Exemption, Model } from '../../../src/check/model/model.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 
 interface Maze {
@@ -14,7 +14,7 @@ interface Maze {
   readonly hasExit?: boolean
   /** Whether a further fault leads to the goal. */
   readonly hasRescue?: boolean
-  readonly excuse?: Excuse
+  readonly excuse?: Exemption
 }
 
 function maze({ size, hasExit, hasRescue, excuse }: Maze): Model<{ at: number }, string> {

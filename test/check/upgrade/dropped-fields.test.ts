@@ -40,8 +40,8 @@ test('an old version keeps a field that it declares', (t) => {
   t.deepEqual(findHolders('ensemble', stamped.besideKeeper), ['new', 'old'])
 })
 
-test('an old version without keeps stores every field', (t) => {
-  t.deepEqual(findHolders('ensemble', changes.undeclaredStamp), ['new', 'old'])
+test('an old version without keeps drops a new field', (t) => {
+  t.deepEqual(findHolders('ensemble', changes.undeclaredStamp), ['new'])
 })
 
 test('an old server drops a new field of a vote', (t) => {

@@ -234,21 +234,6 @@ test.serial('a variant that fails by itself gets no advice, and the output says 
   t.notRegex(output.text(), /upgrade: /)
 })
 
-test.serial('an old version without keeps gets advice, and a warning about the assumption', async (t) => {
-  const output = kept()
-  const args = [
-    '--variant',
-    fileOf(t, 'undeclaredStamp'),
-    '--upgrade',
-    '--no-beyond',
-    '--workers',
-    '1',
-    ...calm,
-  ]
-  t.is(await checkWith(engine, args, output, new AbortController().signal), 0)
-  t.regex(output.said(), /^warning: .* has no keeps/m)
-})
-
 test.serial('an old version must be a variant', async (t) => {
   await t.throwsAsync(run(fileOf(t, 'local', "from: 'release-1'")), {
     message: /from: variant must be an object/,

@@ -1,7 +1,8 @@
 /** `patch`, `add` and `provide`: what they change and keep, and their errors. */
 // runner: computes
 import test from 'ava'
-import { createActor, setup } from 'xstate'
+import { createActor, createMachine, getInitialSnapshot, getNextSnapshot, setup } from 'xstate'
+import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import {
   add,
   chain,
@@ -10,6 +11,7 @@ import {
   varied,
   VariantError,
   type Change,
+  type TransitionsPatch,
 } from '../../../spec/variants/index.js'
 import { allTransitions, chartOf } from '../../../src/diagram/chart.js'
 import { formatTransition } from '../../../src/diagram/label.js'
@@ -153,4 +155,27 @@ test('varied applies the change that is for the machine, and no other', (t) => {
   t.throws(() => varied(lamp, { ...variant, machines: { lamp: patch({ states: { x: null } }) } }), {
     instanceOf: VariantError,
   })
+})
+
+test('a number counts every transition, and a patch without one changes the usual transition', (t) => {
+  const changedRules = (OBSERVERINFO: TransitionsPatch) => {
+    const change = patch({
+      states: { discovery: { states: { awaitingLearners: { on: { OBSERVERINFO } } } } },
+    })
+    const { transitions } = change(leaderMachine).getStateNodeById('leader.discovery.awaitingLearners')
+    return transitions
+      .get('OBSERVERINFO')!
+      .flatMap(({ description, meta }) => (description === 'new' ? meta.rule : []))
+  }
+  t.deepEqual(changedRules({ '#1': { description: 'new' } }), ['RECONFIGURATION-47'])
+  t.deepEqual(changedRules({ '#2': { description: 'new' } }), ['BROADCAST-21'])
+  t.deepEqual(changedRules({ description: 'new' }), ['BROADCAST-21'])
+})
+
+test('add accepts a state with always, also with the type of a machine', (t) => {
+  const door = createMachine({ initial: 'closed', states: { closed: {}, open: {} } })
+  const made = add({ states: { closed: { on: { PUSH: 'opening' } }, opening: { always: 'open' } } })(door)
+  t.is(getNextSnapshot(made, getInitialSnapshot(made), { type: 'PUSH' }).value, 'open')
+  const typed = add<typeof leaderMachine>({ states: { passing: { always: { target: 'elected' } } } })
+  t.is(typed(leaderMachine).states['passing']!.always?.length, 1)
 })

@@ -119,12 +119,11 @@ test('BROADCAST-69: the queue behind a snapshot is bounded', (t) => {
   t.is(rig.streamOf(3).filter((text) => text.startsWith('PROPOSAL')).length, 9)
 })
 
-for (const option of ['stallTimeout', 'patience'])
-  test(`BROADCAST-69: with the option ${option}, a learner that answers may exceed the backlog's limit`, (t) => {
-    const rig = established({ backlogLimit: 1000, [option]: 5000 })
-    rig.leader.backlog(rig.ids.get(3)!, 2000)
-    t.deepEqual(rig.closed, [])
-  })
+test("BROADCAST-69: with stallTimeout, a learner that answers may exceed the backlog's limit", (t) => {
+  const rig = established({ backlogLimit: 1000, stallTimeout: 5000 })
+  rig.leader.backlog(rig.ids.get(3)!, 2000)
+  t.deepEqual(rig.closed, [])
+})
 
 test('BROADCAST-69: the backlog of a connection is bounded, not counting its synchronization', (t) => {
   const rig = established({ backlogLimit: 1000 })

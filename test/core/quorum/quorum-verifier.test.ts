@@ -3,7 +3,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { hierarchical, isQuorum, majority, weightOf } from '../../../spec/quorum/quorum.js'
-import { subsetsOf } from '../../../spec/quorum/quorum-invariants.js'
+import { subsets } from '../../../spec/notation/subsets.js'
 import { QuorumVerifier } from '../../../src/core/quorum/quorum-verifier.js'
 
 const sids = (of: readonly number[]) => of.map(BigInt)
@@ -12,7 +12,7 @@ test('QUORUM-11, QUORUM-12, QUORUM-13: majorities are those of the spec, whateve
   for (let size = 1; size <= 6; size++) {
     const voters = Array.from({ length: size }, (_, at) => at + 1)
     const verifier = new QuorumVerifier({ voters: sids(voters), groups: new Map(), weights: new Map() })
-    for (const set of subsetsOf([...voters, 8, 9]))
+    for (const set of subsets([...voters, 8, 9]))
       t.is(verifier.isQuorum(new Set(sids(set))), isQuorum(majority(voters), set), set.join())
     for (const sid of [1, 8]) t.is(verifier.weightOf(BigInt(sid)), BigInt(weightOf(majority(voters), sid)))
   }
@@ -33,7 +33,7 @@ test('QUORUM-20, QUORUM-21, QUORUM-23, QUORUM-24: groups and weights decide as i
         groups: new Map(groups.map((group, at) => [BigInt(at + 1), sids(group)])),
         weights: new Map(voters.map((sid) => [BigInt(sid), BigInt(given[sid - 1]!)])),
       })
-      for (const set of subsetsOf([...voters, 9]))
+      for (const set of subsets([...voters, 9]))
         t.is(verifier.isQuorum(new Set(sids(set))), isQuorum(system, set))
       for (const sid of [...voters, 9]) t.is(verifier.weightOf(BigInt(sid)), BigInt(weightOf(system, sid)))
     }),

@@ -76,7 +76,7 @@ function snapshots(type: 'FOLLOWERINFO' | 'OBSERVERINFO', ...lines: readonly str
     currentEpoch: 0,
     lastZxid: 0n,
     committedLog: new CommittedLog(),
-    mostSnapshots: read(lines).config.maxConcurrentSnapSyncs,
+    maxSnapshots: read(lines).config.maxConcurrentSnapSyncs,
   })
   leader.lead()
   for (const id of [2, 3]) {

@@ -11,7 +11,8 @@ import {
   weighted,
   weightOf,
 } from '../../../spec/quorum/quorum.js'
-import { quorumInvariants, subsetsOf, type Verifier } from '../../../spec/quorum/quorum-invariants.js'
+import { subsets } from '../../../spec/notation/subsets.js'
+import { quorumInvariants, type Verifier } from '../../../spec/quorum/quorum-invariants.js'
 
 const members = (weights: Record<number, number>) =>
   Object.entries(weights).map(([sid, weight]) => ({ sid: Number(sid), weight }))
@@ -105,7 +106,7 @@ test('QUORUM-40, QUORUM-41, QUORUM-42: hold of every small system, for every set
 
 test('QUORUM-40: the intersection of two quorums has weight', (t) => {
   for (const system of systems(3)) {
-    const quorums = subsetsOf(votersOf(system)).filter((set) => isQuorum(system, set))
+    const quorums = subsets(votersOf(system)).filter((set) => isQuorum(system, set))
     const apart = quorums.flatMap((one) =>
       quorums.filter((other) => !other.some((sid) => one.includes(sid) && weightOf(system, sid) > 0)),
     )

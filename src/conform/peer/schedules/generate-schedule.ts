@@ -256,8 +256,6 @@ class ChoiceWeights {
   of(action: Action): number {
     if (action.kind === 'world') {
       const { do: what } = action.action as WorldAction
-      // This action never occurs. Drawing a factor for it would shift the random numbers, and change each seed's schedules.
-      if (what === 'hand over') return 0
       return weights[what] * this.factor(what)
     }
     if (action.kind === 'local') return delivery * this.factor(`${action.event.type} ${action.process}`)

@@ -11,7 +11,12 @@ import { replicationCases } from '../replication/replication-cases.js'
 import { fileCases } from '../storage/file-cases.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 
-/** @param root the folder that contains `spec/` */
+/**
+ * Returns the suite's built-in cases. Filter them to run a part, as the example of `conform` does.
+ * @param root the directory that contains `spec/`; zoospec's own by default
+ * @throws CaseFileError if a case file is invalid
+ * @throws Error with the code `ENOENT` if `root` has no directory `spec`
+ */
 export function readCases(root = findRoot()): readonly Case[] {
   const written = readdirSync(join(root, 'spec')).flatMap((subsystem) => {
     const folder = join(root, 'spec', subsystem, 'cases')

@@ -94,8 +94,6 @@ export interface LeaderOptions extends RoleOptions {
   readonly forceSnapSync?: boolean
   /** Snapshots that may be sent at the same time, before further observers have to wait; no limit by default. */
   readonly maxSnapshots?: number
-  /** @deprecated Use {@link maxSnapshots}. */
-  readonly mostSnapshots?: number
   /** Bytes that may wait for one learner (BROADCAST-69). */
   readonly backlogLimit?: number
   /**
@@ -107,8 +105,6 @@ export interface LeaderOptions extends RoleOptions {
    *   or the backlog grows without a bound.
    */
   readonly stallTimeout?: number
-  /** @deprecated Use {@link stallTimeout}. */
-  readonly patience?: number
   /** The zxid counter at which the leader resigns, so that a new epoch begins; 0xffffffff by default (BROADCAST-51). */
   readonly counterLimit?: bigint
 }
