@@ -37,6 +37,11 @@ export class AclTable {
     return this.byNumber[number]!.acl
   }
 
+  /** The number of znodes with a list. The open one isn't counted. */
+  usesOf(number: number): number {
+    return this.byNumber[number]!.uses
+  }
+
   /** Removes a use of an ACL. */
   release(number: number): void {
     const entry = this.byNumber[number]!

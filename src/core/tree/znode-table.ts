@@ -153,6 +153,11 @@ export class ZnodeTable {
     return this.nodes.acls.all
   }
 
+  /** Whether another znode may have the same ACL. */
+  sharesAcl(node: Znode): boolean {
+    return this.nodes.acls.usesOf(node.aclNumber) !== 1
+  }
+
   /** The path with a quota that a path falls under. */
   quotaPathFor(path: string): string | undefined {
     return this.quotas.covering(path)

@@ -1,10 +1,9 @@
 /** Answers HTTP requests: Apache's commands, the readiness check, and the status page. */
-import { type Id } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
-import type { ServerCore } from '../core.js'
 import { notServing, readOnlyMode } from '../four-letter/format-answer.js'
 import type { AdministeredServer } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
+import { Unauthorized, authorize } from './authorize.js'
 import { backupCommands } from './backup-commands.js'
 import { type Command, longResult, type Parameters, result } from './command.js'
 import { ensembleCommands } from './ensemble-commands.js'
@@ -62,9 +61,14 @@ export class AdminServer {
       const run = () => command.run(core.context.parts.inspection, server, parameters)
       return command.isLong ? longResult(name, run) : result(name, run())
     }
-    const refused = authorize(request, core)
-    if (refused !== undefined) return result(name, { error: refused.error }, refused.status)
-    return command.run(server, parameters, request.body)
+    const check = () => authorize(request, command.access, (server.core ?? core).state, server.config)
+    try {
+      check()
+      return await command.run(server, parameters, request.body, check)
+    } catch (error) {
+      if (error instanceof Unauthorized) return result(name, { error: error.message }, error.status)
+      throw error
+    }
   }
 
   /** Links to all commands, as Apache's. */
@@ -108,39 +112,6 @@ function decode(text: string): string {
   } catch {
     return text
   }
-}
-
-/** The status and the message of a refusal. */
-interface Refusal {
-  readonly status: 401 | 403
-  readonly error: string
-}
-
-/**
- * Decides who may take and restore snapshots: clients with all permissions on the root, as in Apache 3.9.
- * Checks the header `Authorization: SCHEME [CREDENTIALS]`.
- */
-function authorize(request: AdminRequest, { state }: Pick<ServerCore, 'state'>): Refusal | undefined {
-  const { authorization } = request.headers
-  if (authorization === undefined) return { status: 401, error: 'Auth info is missing for the command' }
-  const identities = identitiesOf(authorization, request, state)
-  if (identities.length === 0) return { status: 401, error: 'Not authenticated' }
-  const { acl } = state.tree.get('/')!
-  const all = ['read', 'setData', 'create', 'delete', 'setACL'] as const
-  return all.every((op) => state.access.permits({ op, znode: acl, parent: acl }, identities))
-    ? undefined
-    : { status: 403, error: 'Not authorized' }
-}
-
-function identitiesOf(
-  authorization: string,
-  { address, identities }: AdminRequest,
-  state: ServerCore['state'],
-): readonly Id[] {
-  const [scheme = '', credentials, ...more] = authorization.split(' ')
-  if (more.length > 0) return []
-  const auth = credentials === undefined ? null : Buffer.from(credentials)
-  return state.authenticate(scheme, auth, [{ scheme: 'ip', id: address }, ...identities]) ?? []
 }
 
 /** An IPv4 address, or an IPv6 one in brackets. */

@@ -4,6 +4,7 @@ import { BackupError } from '../backup/backup.js'
 import type { ServerConfig } from '../config/config.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { AdminResponse } from './admin-message.js'
+import { Unauthorized } from './authorize.js'
 import { type GuardedCommand, result } from './command.js'
 
 /** HTTP's status for each problem. */
@@ -37,6 +38,7 @@ export function backupCommands(
     try {
       return await run()
     } catch (error) {
+      if (error instanceof Unauthorized) throw error
       if (error instanceof BackupError) return result(name, { error: error.message }, statuses[error.problem])
       logger.error({ err: error }, `the command ${name} failed`)
       return result(name, { error: 'failed; the log has the reason' }, 500)
@@ -48,10 +50,12 @@ export function backupCommands(
       kind: 'guarded',
       names: ['snapshot', 'snap'],
       method: 'GET',
+      access: 'read',
       changes: true,
-      run: ({ backup }, parameters) =>
+      run: ({ backup }, parameters, _, authorizeAgain) =>
         attempt('snapshot', config.adminSnapshotEnabled, snapshots, async () => {
           const { zxid, file, bytes } = await backup.snapshot()
+          authorizeAgain()
           const headers = { last_zxid: formatHex(zxid), snapshot_size: String(bytes) }
           if (parameters.get('streaming')?.toLowerCase() === 'false')
             return result('snapshot', {}, 200, headers)
@@ -62,10 +66,11 @@ export function backupCommands(
       kind: 'guarded',
       names: ['restore', 'rest'],
       method: 'POST',
+      access: 'replace',
       changes: true,
-      run: ({ backup }, _, body) =>
+      run: ({ backup }, _, body, authorizeAgain) =>
         attempt('restore', config.adminRestoreEnabled, restorations, async () => {
-          const { zxid } = await backup.restore(body)
+          const { zxid } = await backup.restore(body, authorizeAgain)
           return result('restore', { last_zxid: zxid })
         }),
     },

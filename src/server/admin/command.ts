@@ -3,6 +3,7 @@ import { joinToChunks } from '../../base/collections/lazily.js'
 import type { Inspection } from '../four-letter/inspection.js'
 import type { AdministeredServer } from './administered.js'
 import type { AdminRequest, AdminResponse } from './admin-message.js'
+import type { TreeAccess } from './authorize.js'
 import { formatJson, type Json } from './format-json.js'
 
 /** The parameters of a command, by name. */
@@ -34,11 +35,18 @@ export interface AnyTimeCommand extends CommandHeading {
   run(server: AdministeredServer): Fields
 }
 
-/** A command that only clients with all permissions on the root may use. */
+/** A command that reads or replaces the entire tree, and so needs authorization. */
 export interface GuardedCommand extends CommandHeading {
   readonly kind: 'guarded'
   readonly method: 'GET' | 'POST'
-  run(server: AdministeredServer, parameters: Parameters, body: AdminRequest['body']): Promise<AdminResponse>
+  readonly access: TreeAccess
+  /** @param authorizeAgain throws if ACLs that were set since the command began forbid it */
+  run(
+    server: AdministeredServer,
+    parameters: Parameters,
+    body: AdminRequest['body'],
+    authorizeAgain: () => void,
+  ): Promise<AdminResponse>
 }
 
 export type Command = ServedCommand | AnyTimeCommand | GuardedCommand

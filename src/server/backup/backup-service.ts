@@ -61,19 +61,22 @@ export class BackupService implements Backup {
     return { zxid, file, bytes }
   }
 
-  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree> {
+  async restore(snapshot: AsyncIterable<Uint8Array>, confirm = () => {}): Promise<RestoredTree> {
     const refusal = this.isRestoring ? undefined : this.host.restoreRefusal()
     if (refusal !== undefined) throw new BackupError('unavailable', refusal)
     if (this.isRestoring) throw new BackupError('busy', 'another snapshot is being restored')
     this.isRestoring = true
     try {
-      return await this.restoreAlone(snapshot)
+      return await this.restoreAlone(snapshot, confirm)
     } finally {
       this.isRestoring = false
     }
   }
 
-  private async restoreAlone(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree> {
+  private async restoreAlone(
+    snapshot: AsyncIterable<Uint8Array>,
+    confirm: () => void,
+  ): Promise<RestoredTree> {
     const { host, logger } = this
     const { tree, zxid: newest, isMixture } = await this.receive(snapshot)
     if (isMixture)
@@ -87,6 +90,7 @@ export class BackupService implements Backup {
     const place = { ...this.directory.place, method: 'checked' } as const
     const draft = (await saveSnapshot(place, tree, [], undefined, 'tmp.'))!
     try {
+      confirm()
       const zxid = await host.replaceTree(tree, draft)
       const about = { zxid: formatHex(zxid), znodes: tree.size, ephemerals: znodes - tree.size }
       logger.warn(about, 'a snapshot is restored; the earlier files are in the directory replaced.ZXID')

@@ -18,8 +18,11 @@ export interface RestoredTree {
 export interface Backup {
   /** Writes a snapshot while the server works. */
   snapshot(): Promise<BackupSnapshot>
-  /** Replaces the tree by that of a snapshot file's bytes, compressed or not, and ends all sessions. */
-  restore(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree>
+  /**
+   * Replaces the tree by that of a snapshot file's bytes, compressed or not, and ends all sessions.
+   * @param confirm called just before the tree is replaced; throws to prevent that
+   */
+  restore(snapshot: AsyncIterable<Uint8Array>, confirm?: () => void): Promise<RestoredTree>
 }
 
 /**
