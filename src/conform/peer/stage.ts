@@ -137,6 +137,7 @@ export class Stage {
           `initLimit=${ticksOf('initLimit', setup, options)}`,
           `syncLimit=${ticksOf('syncLimit', setup, options)}`,
           `maxSessionTimeout=${maxSession}`,
+          `clientPortAddress=${host}`,
           'admin.enableServer=false',
           ...addedSettings(setup),
           ...members.filter((each) => listed?.includes(each.sid) ?? true).map(memberLine),
