@@ -10,7 +10,7 @@ const additions = {
   missedNeedsRead: true,
 }
 
-/** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so by default. */
+/** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so with `release=3.8`. */
 export const releaseSettings = {
   '3.9': {
     ...additions,
@@ -28,7 +28,7 @@ export const releaseSettings = {
   },
 } as const satisfies Readonly<Record<string, Partial<Settings>>>
 
-/** The settings of zoospec's server without a `zoo.cfg`. */
+/** The settings of a scenario or a trace that states none. Stored files rely on them, so they stay those of `release=3.8`. */
 export const defaultSettings: Settings = {
   skipAcl: false,
   extendedTypes: false,
@@ -40,5 +40,5 @@ export const defaultSettings: Settings = {
   ...releaseSettings.compatible,
 }
 
-/** The settings of Apache 3.9.6, and of zoospec's server with `release=3.9`. */
+/** The settings of Apache 3.9.6, and of zoospec's server by default. */
 export const apacheSettings: Settings = { ...defaultSettings, ...releaseSettings['3.9'] }

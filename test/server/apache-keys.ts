@@ -1,5 +1,5 @@
 /**
- * Every key of a `zoo.cfg` of Apache ZooKeeper 3.5 to 3.9 and its head, with examples for open-ended names such as
+ * Every key of a `zoo.cfg` of Apache ZooKeeper 3.4 to 3.10, with examples for open-ended names such as
  * `authProvider.1`.
  */
 export const apacheKeys: readonly string[] = `
@@ -86,6 +86,7 @@ hostProvider.dnsSrvRefreshIntervalSeconds
 initLimit
 intBufferStartingSizeBytes
 IPAuthenticationProvider.usexforwardedfor
+ipReachableTimeout
 jmx.log4j.disable
 jmx.log4j.mbean
 jute.maxbuffer
@@ -97,6 +98,7 @@ kerberos.canonicalizeHostNames
 kerberos.minReLoginTimeMs
 kerberos.removeHostFromPrincipal
 kerberos.removeRealmFromPrincipal
+kerberos.shutdownTimeoutMs
 kinit
 largeRequestMaxBytes
 largeRequestThreshold
@@ -137,6 +139,8 @@ minSessionTimeout
 multiAddress.enabled
 multiAddress.reachabilityCheckEnabled
 multiAddress.reachabilityCheckTimeoutMs
+multiRead.maxOps
+multiRead.maxResponseBytes
 netty.advancedFlowControl.enabled
 netty.server.earlyDropSecureConnectionHandshakes
 netty.server.outstandingHandshake.limit
@@ -206,6 +210,10 @@ snapSizeLimitInKb
 ssl.allowReverseDnsLookup
 ssl.authProvider
 ssl.ciphersuites
+ssl.client.keyStore.location
+ssl.client.keyStore.password
+ssl.client.keyStore.passwordPath
+ssl.client.keyStore.type
 ssl.clientAuth
 ssl.clientHostnameVerification
 ssl.context.supplier.class
@@ -222,6 +230,10 @@ ssl.protocol
 ssl.quorum.allowReverseDnsLookup
 ssl.quorum.authProvider
 ssl.quorum.ciphersuites
+ssl.quorum.client.keyStore.location
+ssl.quorum.client.keyStore.password
+ssl.quorum.client.keyStore.passwordPath
+ssl.quorum.client.keyStore.type
 ssl.quorum.clientAuth
 ssl.quorum.clientHostnameVerification
 ssl.quorum.context.supplier.class
@@ -235,11 +247,19 @@ ssl.quorum.keyStore.passwordPath
 ssl.quorum.keyStore.type
 ssl.quorum.ocsp
 ssl.quorum.protocol
+ssl.quorum.server.trustStore.location
+ssl.quorum.server.trustStore.password
+ssl.quorum.server.trustStore.passwordPath
+ssl.quorum.server.trustStore.type
 ssl.quorum.sslProvider
 ssl.quorum.trustStore.location
 ssl.quorum.trustStore.password
 ssl.quorum.trustStore.passwordPath
 ssl.quorum.trustStore.type
+ssl.server.trustStore.location
+ssl.server.trustStore.password
+ssl.server.trustStore.passwordPath
+ssl.server.trustStore.type
 ssl.sslProvider
 ssl.trustStore.location
 ssl.trustStore.password

@@ -158,39 +158,52 @@ test('no key of Apache’s is mistaken for a mistyped one', (t) => {
         key,
       )
     } catch (error) {
-      t.notRegex((error as Error).message, /not a key/)
+      t.notRegex((error as Error).message, /not a key|unknown key/)
     }
   }
 })
 
-test('a mistyped key that restricts access or names a server is rejected with a suggestion', (t) => {
+test('a near miss of a key that has an effect is rejected with a suggestion, whatever its value', (t) => {
   const meant = {
     'Server.1': 'server.1',
     server2: 'server.2',
     sslquorum: 'sslQuorum',
     'ssl.clentAuth': 'ssl.clientAuth',
+    'ssl.ocps': 'ssl.ocsp',
     clientPortAdress: 'clientPortAddress',
     'zookeeper.enforce.auth.enable': 'enforce.auth.enabled',
-  }
-  for (const [key, right] of Object.entries(meant))
-    t.throws(
-      () => read(`${key}=x`),
-      { instanceOf: ConfigError, message: `zoo.cfg:2: ${key} is not a key; did you mean ${right}?` },
-      key,
-    )
-})
-
-test('another mistyped key is warned about with a suggestion, one unlike all others without', (t) => {
-  const meant = {
+    'admin.snapshot.enable': 'admin.snapshot.enabled',
     datadir: 'dataDir',
+    DATA_LOG_DIR: 'dataLogDir',
+    'auto-purge.snap-retain-count': 'autopurge.snapRetainCount',
     ticTime: 'tickTime',
     clientProt: 'clientPort',
     syslimit: 'syncLimit',
     'zookeeper.snapcount': 'snapCount',
     skipAcl: 'skipACL',
-    'authprovider.1': 'authProvider.1',
     'db.autoCreate': 'db.autocreate',
   }
+  for (const [key, right] of Object.entries(meant))
+    for (const value of ['x', 'false', ''])
+      t.throws(() => read(`${key}=${value}`), {
+        instanceOf: ConfigError,
+        message: `zoo.cfg:2: ${key} is not a key; did you mean ${right}? Correct the line, or remove it`,
+      })
+})
+
+test('an unknown key of TLS is rejected', (t) => {
+  for (const key of ['ssl.allowedSubjects', 'zookeeper.ssl.quorum.pinnedCertificates', 'SSL.future'])
+    t.throws(() => read(`${key}=x`), { instanceOf: ConfigError, message: /is an unknown key of TLS/ }, key)
+})
+
+test('the warning about an invalid password doesn’t repeat it', (t) => {
+  const [warning] = read('DigestAuthenticationProvider.superDigest=hunter2').warnings
+  t.regex(warning!, /^zoo\.cfg:2: DigestAuthenticationProvider\.superDigest is invalid; expected user:digest/)
+  t.notRegex(warning!, /hunter2/)
+})
+
+test('a near miss of an ignored key, and a key unlike all others, are only warned about', (t) => {
+  const meant = { 'authprovider.1': 'authProvider.1', 'server.principle': 'server.principal' }
   for (const [key, right] of Object.entries(meant))
     t.deepEqual(read(`${key}=x`).warnings, [
       `zoo.cfg:2: ${key} is an unknown key, and ignored; did you mean ${right}?`,

@@ -9,6 +9,7 @@ import type { Effects } from './keys/keyed-server.js'
 import { metricsKeys } from './keys/metrics-keys.js'
 import { saslKeys } from './keys/sasl-keys.js'
 import { sessionKeys } from './keys/session-keys.js'
+import { sslEffects } from './keys/ssl-keys.js'
 import { storageKeys } from './keys/storage-keys.js'
 import { throttleKeys } from './keys/throttle-keys.js'
 import { tlsKeys } from './keys/tls-keys.js'
@@ -21,6 +22,7 @@ const effects: Effects = {
   ...throttleKeys, // WIRE-82, WIRE-83
   ...sessionKeys,
   ...accessKeys,
+  ...sslEffects('ssl.'),
   ...tlsKeys,
   ...znodeKeys,
   ...metricsKeys,
@@ -38,7 +40,7 @@ function declareFor(key: string) {
   if (/handshake/i.test(key)) return test.serial
   // Its simulation would slow down each of the others' trips to the disk.
   if (key === 'groupCommit.enabled') return test.serial
-  if (key.startsWith('ssl.trustStore.password')) return withOpenSsl(test)
+  if (/^ssl\.(server\.)?trustStore\.password/.test(key)) return withOpenSsl(test)
   return skipUnless(
     key !== 'clientTcpKeepAlive' || process.platform === 'linux',
     'needs /proc of Linux',

@@ -71,27 +71,18 @@ test('an invalid restriction stops the server, unless it can only mean that noth
   for (const line of [
     ...['enforce.auth.enabled=yes', 'sessionRequireClientSASLAuth=1', 'admin.needClientAuth=on'],
     ...['ssl.clientAuth=required', 'ssl.crl=yes', 'sslQuorum=yes', 'admin.enableServer=never'],
+    'admin.enableServer=yes',
     ...['clientPortAddress=', 'admin.serverAddress=127.0.0.1 # local', 'ssl.ocsp=yes', 'enforceQuota=yes'],
   ])
     t.throws(() => read(line), { instanceOf: ConfigError, message: /^zoo\.cfg:2: .*; expected / }, line)
   for (const line of [
     ...['enforce.auth.enabled=no', 'enforce.auth.enabled=', 'admin.forceHttps=0', 'ssl.crl=off'],
-    ...['admin.enableServer=yes', 'ssl.hostnameVerification=yes', 'java.security.auth.login.config='],
-    ...['sslQuorum=false # later', 'portUnification="false"', "admin.enableServer='true' # for mntr"],
+    ...['ssl.hostnameVerification=yes', 'java.security.auth.login.config='],
+    ...['sslQuorum=false # later', 'portUnification="false"'],
   ])
     t.regex(read(line).warnings[0]!, /^zoo\.cfg:2: .*; expected /, line)
   t.false(read('admin.enableServer=no').config.adminEnabled)
   t.deepEqual(read('ssl.ocsp=no', 'fips-mode=', 'ssl.quorum.ocsp=false # later').warnings, [])
-})
-
-test('a mistyped restriction that restricts nothing is warned about', (t) => {
-  for (const line of [
-    ...['enforceQuotas=false', 'sslquorum=no', 'ssl.clentAuth=need', 'clientPortAdress=0.0.0.0'],
-    ...['admin.enableServr=true', 'ssl.ocps=false', 'datadir=/other', 'server.principle=zookeeper/a'],
-  ])
-    t.regex(read(line).warnings[0]!, /^zoo\.cfg:2: .* is an unknown key, and ignored; did you mean /, line)
-  for (const line of ['enforceQuotas=true', 'sslquorum=yes', 'clientPortAdress=127.0.0.1', 'ssl.ocps=true'])
-    t.throws(() => read(line), { instanceOf: ConfigError, message: /did you mean / }, line)
 })
 
 test('TLS for metrics is only demanded where Prometheus would get them without it', (t) => {

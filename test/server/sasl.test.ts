@@ -9,6 +9,7 @@ import { outsideOf } from '../../src/server/io/server.js'
 import { type SaslMechanism, SaslError } from '../../src/base/sasl/exchange.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { Server } from '../../src/server/server.js'
+import { hideSecrets } from '../../src/server/io/hide-secrets.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
 import { temporaryFolder } from '../support/folders.js'
 import { logMessagesTo } from '../support/loggers.js'
@@ -38,7 +39,10 @@ async function serverWith(t: ExecutionContext, given: Partial<ServerConfig>, sas
   const lines: string[] = []
   const log: string[] = []
   const logger = logMessagesTo(log, 'warn')
-  const tracer = lineTracer('standalone', (line) => lines.push(line))
+  const tracer = hideSecrets(
+    lineTracer('standalone', (line) => lines.push(line)),
+    'sha1',
+  )
   const server = new Server({ ...outsideOf(config), sasl }, { config, logger, tracer })
   await server.start()
   t.teardown(() => server.stop())

@@ -30,8 +30,8 @@ export async function adminFor(
 ): Promise<number> {
   const config = { ...server.config, adminPort: Math.max(server.config.adminPort, 0) }
   const opened = await openAdmin(server, config, logger, text)
-  t.teardown(() => opened?.close())
-  return opened?.port ?? 0
+  t.teardown(() => opened.close())
+  return opened.port
 }
 
 /** Rejects if nothing listens there. */

@@ -21,6 +21,10 @@ export interface TlsSettings {
   readonly keyStore: StoreSettings
   /** The authorities whose certificates it accepts. */
   readonly trustStore: StoreSettings
+  /** If it has a location, it replaces `keyStore` when this server connects to another one. */
+  readonly clientKeyStore: StoreSettings
+  /** If it has a location, it replaces `trustStore` for the connections that this server accepts. */
+  readonly serverTrustStore: StoreSettings
   /** Whether the other side of an accepted connection must have a certificate, may have one, or isn't asked. */
   readonly clientAuth: 'need' | 'want' | 'none'
   /** The newest version; the older one is offered too, unless `enabledProtocols` says otherwise. */
@@ -42,12 +46,14 @@ export interface TlsSettings {
 
 const noStore: StoreSettings = { location: null, password: null, passwordPath: null, type: null }
 
-/** The settings without any key in `zoo.cfg`: Apache's defaults. */
+/** The settings without any key in `zoo.cfg`: the defaults of Apache 3.9. */
 export function defaultTls(prefix: TlsSettings['prefix']): TlsSettings {
   return {
     prefix,
     keyStore: noStore,
     trustStore: noStore,
+    clientKeyStore: noStore,
+    serverTrustStore: noStore,
     clientAuth: 'need',
     protocol: 'TLSv1.3',
     enabledProtocols: null,

@@ -15,7 +15,7 @@ import { UsageError } from '../usage.js'
 export const targetFlags = {
   auth: flag.text(
     'USER:PASSWORD',
-    "authenticate as this user, who needs all permissions on / (default: $ZOOSPEC_AUTH, or else authenticate by this machine's IP address)",
+    "authenticate as this user, who needs permission on every znode, or is the super user (default: $ZOOSPEC_AUTH, or else authenticate by this machine's IP address)",
   ),
   cacert: flag.text('FILE', "for https: the CA that signed the admin server's certificate"),
   cert: flag.text('FILE', 'for https: the client certificate, in PEM, PKCS12 or JKS'),

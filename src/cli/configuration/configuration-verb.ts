@@ -12,29 +12,32 @@ import { checkStandalone, findOwnLine } from '../../server/io/disk/configuration
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
 import { StorageError } from '../../server/storage/errors.js'
-import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { serverSettings } from '../serve/server-settings.js'
+import { applyFlags, settingFlags } from '../serve/setting-flags.js'
+import { checkAdminServer } from './check-admin.js'
 
 export const syntax = defineSyntax({
-  usage: 'configuration [zoo.cfg]',
+  usage: 'configuration [zoo.cfg] [flags of serve]',
   about: `Checks a zoo.cfg, its certificates and its JAAS file without starting a server, and prints the warnings and errors.
 For a member of an ensemble, it also compares the members in the file with those that are stored in the data directory.
 Without a file, it prints the reference of all keys (docs/configuration.md).
 Exit codes: 0: a server would start with it; 1: it would not; 2: wrong arguments.`,
   positional: { max: 1 },
-  flags: {},
+  flags: settingFlags,
 })
 
 export async function main(
   args: readonly string[],
   output: { write(text: string): unknown } = process.stdout,
 ): Promise<number> {
-  const [file] = parseArguments(syntax, args).positional
+  const { positional, flags } = parseArguments(syntax, args)
+  const [file] = positional
   if (file === undefined) {
     output.write(configurationPage())
     return 0
   }
-  const { warnings, error } = await checkSettings(file, process.env)
+  const { warnings, error } = await checkSettings(file, process.env, flags)
   for (const line of [...warnings, ...(error === undefined ? [] : [error])]) output.write(`${line}\n`)
   const count = `${warnings.length} warning${warnings.length === 1 ? '' : 's'}`
   output.write(`${file}: ${count}, ${error === undefined ? 'no error' : 'and an error: no server starts'}\n`)
@@ -48,7 +51,11 @@ interface ConfigProblems {
 }
 
 /** Reads everything that a server reads of its settings, and reports what its log would. */
-async function checkSettings(file: string, environment: Environment): Promise<ConfigProblems> {
+async function checkSettings(
+  file: string,
+  environment: Environment,
+  flags: Values<typeof settingFlags>,
+): Promise<ConfigProblems> {
   const warnings: string[] = []
   const warn = (_: object, message: string): void => void warnings.push(message)
   const logger = { debug() {}, info() {}, warn, error: warn }
@@ -56,6 +63,7 @@ async function checkSettings(file: string, environment: Environment): Promise<Co
     const read = serverSettings(file, environment)
     const { config, ensemble } = read
     warnings.push(...read.warnings)
+    warnings.push(...applyFlags(read, file, flags))
     reportOpenAccess(config, logger)
     if (ensemble === undefined) checkStandalone(read, file, logger)
     // It loads a whole member.
@@ -66,6 +74,7 @@ async function checkSettings(file: string, environment: Environment): Promise<Co
     if (acceptsTls(config)) await TlsContext.load(tls, logger)
     if (sslQuorum || portUnification) await TlsContext.load(quorumTls, logger)
     await clientSasl(config, logger)
+    await checkAdminServer(config, logger)
     return { warnings, error: undefined }
   } catch (error) {
     if (error instanceof ConfigError || error instanceof StorageError || error instanceof TlsError)

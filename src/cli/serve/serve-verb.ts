@@ -3,17 +3,19 @@ import { resolve } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
 import { TlsError } from '../../base/tls/tls-settings.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
-import type { ServerConfig } from '../../server/config/config.js'
+import { hasAdmin, type ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-config.js'
+import { ConfigError, type ReadConfig } from '../../server/config/read-config.js'
 import { abandonLookups } from '../../server/io/abandon-lookups.js'
 import type { OwnServer } from '../../server/io/admin/own-server.js'
+import type { HttpPort } from '../../server/io/admin/http-port.js'
 import { outliveReaders } from '../../server/io/log-stream.js'
 import { consoleLogger } from '../../server/io/logger.js'
 import { checkStandalone, findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid, startMember } from '../../server/io/member.js'
 import { auditStop, startAudited } from '../../server/io/server-audit.js'
 import { startServer } from '../../server/io/server.js'
+import { hideSecrets } from '../../server/io/hide-secrets.js'
 import { openTrace } from '../../server/io/trace-file.js'
 import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young-generation.js'
 import { isForbidden, permissionAdvice, StorageError } from '../../server/storage/errors.js'
@@ -21,23 +23,19 @@ import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Arguments } from '../arguments/syntax.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
 import { serverSettings } from './server-settings.js'
+import { applyFlags, settingFlags } from './setting-flags.js'
 import { withFileValues } from './variable-files.js'
 
 const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
 
 export const syntax = defineSyntax({
-  usage: 'serve [zoo.cfg] [--client-port N] [--data-dir D] [--trace FILE]',
+  usage: 'serve [zoo.cfg] [--client-port N] [--data-dir D] [--admin-port N] [--trace FILE]',
   about:
-    'Runs a ZooKeeper server until you stop it with Ctrl-C or SIGTERM. By default it runs alone, and listens on 127.0.0.1:2181.\nTo change its settings, pass a zoo.cfg, whose keys zoospec configuration lists. If that file has server.N lines, the server joins that ensemble. Without a file, it reads the environment variables of the official container image, such as ZOO_SERVERS.\nThe server also offers a status page on 127.0.0.1:8080. The key admin.serverPort moves that page, and admin.enableServer=false turns it off.',
+    'Runs a ZooKeeper server until you stop it with Ctrl-C or SIGTERM. By default it runs alone, and listens on 127.0.0.1:2181.\nTo change its settings, pass a zoo.cfg, whose keys zoospec configuration lists. If that file has server.N lines, the server joins that ensemble. Without a file, it reads the environment variables of the official container image, such as ZOO_SERVERS.',
   positional: { max: 1 },
   flags: {
-    // These two override keys of zoo.cfg, which has their ranges and defaults.
-    'client-port': flag.text('N', 'the TCP port for clients (default 2181; 0: any free port)'),
-    'data-dir': flag.text('D', 'the directory for snapshots and logs (default ./zoospec-data)'),
-    trace: flag.text(
-      'FILE',
-      'write a trace of all steps to FILE, passwords included, for zoospec trace check',
-    ),
+    ...settingFlags,
+    trace: flag.text('FILE', 'write a trace of all steps to FILE, for zoospec trace check'),
     'log-level': flag.choice(
       'LEVEL',
       'log messages of this level and above: debug, info, warn, error or silent',
@@ -76,7 +74,11 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   const traceFailed = (message: string) => logger.error({}, message)
   const name = member && `server.${member.sid}`
   const trace = traceFile !== undefined ? openTrace(traceFile, name, traceFailed) : undefined
-  const common = { config, logger, ...(trace && { tracer: trace.tracer }) }
+  const common = {
+    config,
+    logger,
+    ...(trace && { tracer: hideSecrets(trace.tracer, config.digestAlgorithm) }),
+  }
   const dataDir = resolve(config.dataDir)
   if (member === undefined) logger.info({ data: dataDir }, 'server starts')
   else if (trace !== undefined && config.localSessionsEnabled)
@@ -87,14 +89,24 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   // While the data are read, a signal ends the process at once. From the log's `serving` on, it stops the server.
   let signal: Promise<NodeJS.Signals> | undefined
   const onServing = (): void => void (signal = nextSignal())
+  let onStarted: (server: OwnServer) => void = () => {}
+  let admin: HttpPort | undefined
   try {
+    // The port comes first, so that a server which can't have it never serves or votes.
+    if (hasAdmin(config)) {
+      const { openAdmin } = await import('../../server/io/admin/open-admin.js')
+      const started = new Promise<OwnServer>((resolve) => (onStarted = resolve))
+      admin = await openAdmin(started, config, logger, file === undefined ? null : readText(file))
+    }
     const server = await startAudited<StoppableServer>(config, logger, () =>
       member === undefined
         ? startServer({ ...common, dataDir, onServing })
         : startMember({ ...common, ...member, configFile: file }),
     )
-    return await untilStopped(server, signal ?? nextSignal(), config, logger, file)
+    onStarted(server)
+    return await untilStopped(server, signal ?? nextSignal(), config, logger)
   } finally {
+    await admin?.close()
     trace?.close()
     abandonLookups()
   }
@@ -105,17 +117,14 @@ type StoppableServer = OwnServer & { stop(): Promise<void>; readonly stopped: Pr
 const nextSignal = (): Promise<NodeJS.Signals> =>
   new Promise((resolve) => process.once('SIGTERM', resolve).once('SIGINT', resolve))
 
-/** Runs a server and its admin server until a signal or a failure stops them. @param file its `zoo.cfg`, if it has one */
+/** Runs a server until a signal or a failure stops it. */
 async function untilStopped(
   server: StoppableServer,
   signalled: Promise<NodeJS.Signals>,
   config: ServerConfig,
   logger: Logger,
-  file: string | undefined,
 ): Promise<number> {
   boundYoungGeneration()
-  // Signals are handled only after this. Otherwise the admin server could begin to listen after the shutdown.
-  const admin = config.adminEnabled ? await adminOf(server, config, logger, file) : undefined
   void signalled.then((signal) => {
     logger.info({ signal }, 'signal received')
     auditStop(config, logger)
@@ -128,15 +137,7 @@ async function untilStopped(
     // The server has logged the reason.
     if (error instanceof StorageError) return 1
     throw error
-  } finally {
-    await admin?.close()
   }
-}
-
-/** Loaded after the start, so that clients are served sooner. */
-async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, file: string | undefined) {
-  const { openAdmin } = await import('../../server/io/admin/open-admin.js')
-  return openAdmin(server, config, logger, file === undefined ? null : readText(file))
 }
 
 /** Finds the member's id (`myid`), and copies the client ports of its `server.N` line into `config`. @returns the id */
@@ -170,11 +171,7 @@ interface Settings extends ReadConfig {
 /** The settings of the file or the environment, and the flags, which override both. */
 function configuration({ positional, flags }: ServeArguments): Settings {
   const read = settingsOf(positional[0] ?? mountedFile(process.env))
-  const { 'client-port': port, 'data-dir': dataDir } = flags
-  if (port !== undefined) setKey(read.config, 'clientPort', port, '--client-port')
-  if (dataDir === undefined) return read
-  setKey(read.config, 'dataDir', dataDir, '--data-dir')
-  return { ...read, warnings: read.warnings.filter((warning) => !warning.includes('dataDir is not set')) }
+  return { ...read, warnings: [...read.warnings, ...applyFlags(read, read.file, flags)] }
 }
 
 function settingsOf(file: string | undefined): Settings {

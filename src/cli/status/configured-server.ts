@@ -8,7 +8,7 @@ import { readSid } from '../../server/io/member.js'
 import type { ProbedPort } from '../../server/io/probe/probe-port.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { dropUnnamedPort, takeClientAddress } from '../../server/config/client-addresses.js'
-import type { ServerConfig } from '../../server/config/config.js'
+import { adminPortOf, hasAdmin, type ServerConfig } from '../../server/config/config.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
@@ -85,10 +85,11 @@ function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file
     takeClientAddress(config, { name, place, ...moved }, new Map())
 }
 
-async function adminOf(config: ServerConfig): Promise<ConfiguredServer['admin']> {
-  const { adminEnabled, adminAddress, adminPort, adminCommandUrl, adminForceHttps, quorumTls } = config
-  if (!adminEnabled || adminPort === 0) return undefined
-  const address = addressText({ host: reachable(adminAddress), port: adminPort === -1 ? 8080 : adminPort })
+export async function adminOf(config: ServerConfig): Promise<ConfiguredServer['admin']> {
+  const { adminAddress, adminCommandUrl, adminForceHttps, quorumTls } = config
+  const port = adminPortOf(config)
+  if (!hasAdmin(config) || port === 0) return undefined
+  const address = addressText({ host: reachable(adminAddress), port })
   const origin = `${adminForceHttps ? 'https' : 'http'}://${address}`
   return {
     commands: `${origin}${adminCommandUrl}`,

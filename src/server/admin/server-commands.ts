@@ -5,7 +5,7 @@ import { javaDouble, notServing, readOnlyMode } from '../four-letter/format-answ
 import type { Sizes } from '../stats.js'
 import type { AnyTimeCommand, Fields, ServedCommand } from './command.js'
 import { type Json, objectOf } from './format-json.js'
-import { withoutSecrets } from './without-secrets.js'
+import { publicProperties } from '../config/secrets.js'
 
 const served = (
   names: ServedCommand['names'],
@@ -55,7 +55,11 @@ export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
       ),
   })),
   served(['initial_configuration', 'icfg'], (_, { configurationText }) => ({
-    initial_configuration: configurationText === null ? null : withoutSecrets(configurationText),
+    initial_configuration:
+      configurationText &&
+      publicProperties(configurationText)
+        .map(({ key, value }) => `${key}=${value}\n`)
+        .join(''),
   })),
   served(['is_read_only', 'isro'], (server) => ({ read_only: server.mode() === readOnlyMode })),
   withFiles(['last_snapshot', 'lsnp'], (server) => {

@@ -1,6 +1,6 @@
 /** Rejects a `zoo.cfg` whose access restrictions contradict each other or can't be enforced. */
 import { ConfigError } from './config-error.js'
-import { acceptsTls, type ServerConfig } from './config.js'
+import { acceptsTls, hasAdmin, type ServerConfig } from './config.js'
 
 /** AUTHENTICATION-50: the schemes of which a client must prove one before any other request; undefined for none. */
 export function demandedSchemes({
@@ -82,7 +82,7 @@ export function checkPeerSecurity(
 
 /** Rejects an admin server that would let clients in without the certificate that they must have. Throws {@link ConfigError}. */
 export function checkAdmin(config: ServerConfig, places: ReadonlyMap<string, string>): void {
-  if (!config.adminEnabled || !config.adminNeedClientAuth || config.adminForceHttps) return
+  if (!hasAdmin(config) || !config.adminNeedClientAuth || config.adminForceHttps) return
   throw new ConfigError(
     `${places.get('admin.needClientAuth')}: clients without HTTPS have no certificate; expected admin.forceHttps=true too`,
   )

@@ -24,7 +24,18 @@ export function acceptsTls({ secureClientPort, clientPortUnification }: ServerCo
   return secureClientPort !== null || clientPortUnification
 }
 
-/** Switches for the differences of Apache 3.8 and 3.9. Features of 3.9 are always on; its stricter checks need `release=3.9`. */
+/** Whether the admin server is asked for. A port asks for it, because that line has no other purpose. */
+export function hasAdmin({ adminEnabled, adminPort }: ServerConfig): boolean {
+  return adminEnabled ?? adminPort !== -1
+}
+
+/** The admin server's port; 0 for any free one. */
+export function adminPortOf({ adminPort, clientPort }: ServerConfig): number {
+  if (adminPort !== -1) return adminPort
+  return clientPort === 0 ? 0 : 8080
+}
+
+/** Switches for the differences of Apache 3.8 and 3.9. Features of 3.9 are always on; `release=3.8` turns its stricter checks off. */
 export function behaviourOf({ release }: Pick<ServerConfig, 'release'>) {
   const additions = {
     keepsWatchesByMode: true,

@@ -14,12 +14,13 @@ const sharedTlsKeys = memberKeys.filter(({ key, default: fallback }) =>
 export function configurationPage(): string {
   return `# Configuration
 
-\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 and 3.9. \`npx zoospec configuration\` prints this page.
+\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 to 3.10. \`npx zoospec configuration\` prints this page.
 
 - A line is \`key=value\`, in the syntax of Java properties. A boolean is \`true\` or \`false\`. If a key has several lines, the last one counts.
 - Apache's system property \`zookeeper.X\` is the key \`X\`. You can also write a key as \`zookeeper.X\` in the file, but that line counts only if there is no line for \`X\`. As in Apache ZooKeeper, such a line never grants permissions.
-- The flags \`--client-port\` and \`--data-dir\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
+- The flags \`--client-port\`, \`--data-dir\` and \`--admin-port\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
 - The server doesn't start if it can't enforce a line that restricts access, or if a directory, port, tick, session timeout or server is invalid.
+- It doesn't start with a near miss of one of its keys, such as \`datadir\`, or with an unknown key that begins with \`ssl.\`. A near miss differs in capitals, punctuation, and up to two letters.
 - It ignores any other invalid line, with a warning. Each message names the line and the expected value.
 
 ## All servers
@@ -80,7 +81,7 @@ ${grouped(refusedKeys, ({ harmless, why }) => `${harmless.join(' or ') || 'none'
 
 ## Ignored keys
 
-The server warns about these keys of Apache's and ignores them. \`…\` stands for any name. It also warns about unknown keys.
+The server warns about these keys of Apache's and ignores them. \`…\` stands for any name. It also warns about unrelated unknown keys.
 
 | key | reason |
 | --- | --- |

@@ -16,6 +16,9 @@ export function bareKey(key: string): string {
   return name.startsWith(prefix) ? name.slice(prefix.length) : name
 }
 
+/** A name without capitals and punctuation, so that `tickTime` matches `TICK_TIME`. */
+export const lettersOf = (name: string): string => name.replace(/[^a-z\d]/gi, '').toLowerCase()
+
 /** The effective line of each key, and warnings for overridden lines of `zoo.cfg`. @param options Java's `-D` options */
 export function countingLines(
   options: readonly PlacedLine[],

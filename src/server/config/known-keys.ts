@@ -1,5 +1,5 @@
 /**
- * The keys of Apache ZooKeeper 3.5 to 3.9 and its head that zoospec ignores, and why. `refused-keys.ts` has those that restrict
+ * The keys of Apache ZooKeeper 3.4 to 3.10 that zoospec ignores, and why. `refused-keys.ts` has those that restrict
  * access.
  */
 
@@ -46,6 +46,7 @@ export const knownKeys: readonly KnownKey[] = [
     'a server’s addresses are all tried at once',
     'multiAddress.reachabilityCheckEnabled',
     'multiAddress.reachabilityCheckTimeoutMs',
+    'ipReachableTimeout',
   ),
   ...known('a learner tries to reach its leader every 10 ms', 'leaderConnectDelayDuringRetryMs'),
   ...known('a leader looks again at once when its voters do', 'leader.maxTimeToWaitForEpoch'),
@@ -62,6 +63,7 @@ export const knownKeys: readonly KnownKey[] = [
     login,
     'kerberos.canonicalizeHostNames',
     'kerberos.minReLoginTimeMs',
+    'kerberos.shutdownTimeoutMs',
     'requireKerberosConfig',
     'jaasLoginRenew',
     'kinit',

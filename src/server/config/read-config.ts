@@ -14,15 +14,22 @@ import {
   type OfferedKey,
   offeredKeys,
 } from './config.js'
-import { bareKey, countingLines, notesOnRepeatedMembers, type PlacedLine } from './counting-lines.js'
+import {
+  bareKey,
+  countingLines,
+  lettersOf,
+  notesOnRepeatedMembers,
+  type PlacedLine,
+} from './counting-lines.js'
 import { dynamicFileOf, readDynamicFile, versionInName } from './dynamic-config.js'
 import type { EnsembleConfig } from './ensemble-config.js'
 import { knownKey, knownKeys } from './known-keys.js'
 import { parseProperties } from './properties.js'
 import { isOfMembers, listOf, type MemberLine, readMembers } from './read-members.js'
-import { harmlessMeaning, isHarmless, refusalOf, refusedKeys } from './refused-keys.js'
+import { harmlessMeaning, refusalOf, refusedKeys } from './refused-keys.js'
+import { isSecret } from './secrets.js'
 import { ensembleProvider } from './settings/server-settings.js'
-import { isExact, mustBeValid, restrictsAccess, mustBeNamed } from './strict-keys.js'
+import { isExact, mustBeValid, restrictsAccess } from './strict-keys.js'
 
 export { ConfigError } from './config-error.js'
 
@@ -91,9 +98,6 @@ export function readConfig(
   }
   warnings.push(...counting.warnings)
   for (const { key, place } of placed.filter(isOfMembers)) places.set(key.trim(), place)
-  if (!places.has('dataDir')) {
-    warnings.push(`${file}: dataDir is not set; data goes to ${config.dataDir}`)
-  }
   const other = readOther && dynamicFileOf(properties, file)
   const members =
     other === undefined ? properties.filter(isOfMembers) : readDynamicFile(readOther!(other), other)
@@ -231,7 +235,8 @@ function takeValue(config: ServerConfig, key: OfferedKey, value: string, place: 
 }
 
 function complaint({ key, expects, missedLimit }: OfferedKey, value: string, place: string): string {
-  return `${place}: ${key} is "${value}"; expected ${missedLimit?.(value) ?? expects}`
+  const found = isSecret(key) && value !== '' ? 'invalid' : `"${value}"`
+  return `${place}: ${key} is ${found}; expected ${missedLimit?.(value) ?? expects}`
 }
 
 /** `zk1:2888:3888`, or such an address without its host, which is then in the key. */
@@ -240,7 +245,7 @@ const memberKey = /^["']?servers?(["']|[._-]?\d.*|\..*)?$/i
 
 /**
  * The warnings for a line whose key zoospec doesn't offer. Throws {@link ConfigError} for a restriction that can't be enforced,
- * a mistyped key that must be right, and a server that would be missing in the ensemble.
+ * a near miss of a key that has an effect, an unknown key of TLS, and a server that would be missing in the ensemble.
  */
 function notesOn(written: string, value: string, place: string): readonly string[] {
   const key = bareKey(written)
@@ -253,23 +258,19 @@ function notesOn(written: string, value: string, place: string): readonly string
   if (known?.met?.test(value) === true) return []
   if (known !== undefined) return [`${place}: ${written} is ignored: ${known.why}`]
   const meant = meantKey(key)
-  if (meant !== undefined && mustBeNamed(meant) && !restrictsNothing(meant, value))
-    throw new ConfigError(`${place}: ${written} is not a key; did you mean ${meant}?`)
-  const isOfClients = meant !== undefined && knownKey(meant) !== undefined
-  if ((memberKey.test(key) && !isOfClients) || memberAddress.test(value))
+  const hint = meant === undefined ? '' : `; did you mean ${meant}?`
+  if (meant !== undefined && knownKey(meant) === undefined)
+    throw new ConfigError(`${place}: ${written} is not a key${hint} Correct the line, or remove it`)
+  // Apache's releases add keys that keep clients out.
+  if (/^ssl\./i.test(key))
+    throw new ConfigError(
+      `${place}: ${written} is an unknown key of TLS, which may restrict access; expected a key that zoospec configuration lists, or no such line`,
+    )
+  if ((memberKey.test(key) && meant === undefined) || memberAddress.test(value))
     throw new ConfigError(
       `${place}: "${written}=${value}" looks like a server of an ensemble, which would be missing there; expected server.N=HOST:PORT:PORT`,
     )
-  return meant === undefined
-    ? [`${place}: ${written} is an unknown key, and ignored`]
-    : [`${place}: ${written} is an unknown key, and ignored; did you mean ${meant}?`]
-}
-
-/** Whether a mistyped line would restrict nothing even with the right key, so that ignoring it is safe. */
-function restrictsNothing(name: string, value: string): boolean {
-  const key = [...offeredKeys, ...memberKeys].find((offered) => offered.key === name)
-  if (key !== undefined) return isHarmless(key, value)
-  return refusedKeys.some((refused) => refused.key === name) && refusalOf(name, value) === undefined
+  return [`${place}: ${written} is an unknown key, and ignored${hint}`]
 }
 
 const families = knownKeys.filter(({ prefix }) => prefix).map(({ key }) => key)
@@ -281,13 +282,16 @@ const names: readonly string[] = [
 
 /**
  * The key that a mistyped one probably means, if any. Apache takes a typo for a system property, and starts without the setting.
+ * Capitals and punctuation don't count as slips, so `DATA_LOG_DIR` means `dataLogDir`.
  */
 function meantKey(name: string): string | undefined {
   const [number = ''] = /\d+$/.exec(name) ?? []
   const ofMembers = number === '' ? [] : ['server', 'group', 'weight'].map((kind) => `${kind}.${number}`)
   const family = families.find((start) => name.toLowerCase().startsWith(start.toLowerCase()))
   if (family !== undefined) return family + name.slice(family.length)
-  return closest(name, [...names, ...ofMembers], slipsIn(name))
+  const candidates = [...names, ...ofMembers]
+  const letters = closest(lettersOf(name), candidates.map(lettersOf), slipsIn(name))
+  return candidates.find((candidate) => lettersOf(candidate) === letters)
 }
 
 /** Short names allow no typo, because one letter makes another word. */

@@ -51,7 +51,7 @@ export function harmlessMeaning(key: OfferedKey, value: string): string | undefi
   return key.default === 'true' && /^(true|yes|on|1)$/i.test(word) ? 'true' : undefined
 }
 
-/** Whether a line restricts nothing, so that the server may ignore it with a mistyped key. */
+/** Whether a line restricts nothing, so that the server may ignore it in a variable that doesn't count. */
 export function isHarmless(key: OfferedKey, value: string): boolean {
   const meaning = harmlessMeaning(key, value)
   if (meaning === '' || meaning === key.default) return true

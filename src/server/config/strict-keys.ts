@@ -43,8 +43,3 @@ export function isExact(key: string, value: string): boolean {
 export function mustBeValid(key: string): boolean {
   return restrictsAccess(key) || parsed.has(key)
 }
-
-/** Whether the server doesn't start when the name of a key is mistyped. */
-export function mustBeNamed(key: string): boolean {
-  return restrictsAccess(key) || /^((server|group|weight)\.\d+|dynamicConfigFile)$/.test(key)
-}

@@ -143,7 +143,7 @@ function choose<Option extends 'host' | 'port' | 'dataDir'>(
 
 function rejectAdminKeys(config: ServerConfig, options: EmbeddedServerOptions): void {
   const key = keysOf(options).find((each) => each.startsWith('admin.'))
-  if (key === undefined || !config.adminEnabled) return
+  if (key === undefined || config.adminEnabled === false) return
   throw new ConfigError(
     `config: ${key} has no effect, because an embedded server has no admin server; remove the key, or run zoospec serve`,
   )

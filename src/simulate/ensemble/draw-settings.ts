@@ -76,7 +76,7 @@ const limitChoices: Choices = {
 
 /** These change the answers, so all members and the spec have the same values. */
 const commonChoices: Choices = {
-  release: ['3.9'],
+  release: ['3.8'],
   skipACL: ['yes'],
   extendedTypesEnabled: [false],
   emulate353TTLNodes: [true],

@@ -46,7 +46,13 @@ class BareServer {
 
   constructor() {
     const { tickTime, minSessionTimeout, maxSessionTimeout } = defaultSettings
-    const config = { ...defaultConfig(), tickTime, minSessionTimeout, maxSessionTimeout }
+    const config = {
+      ...defaultConfig(),
+      tickTime,
+      minSessionTimeout,
+      maxSessionTimeout,
+      release: '3.8' as const,
+    }
     const subsystems = connectSubsystems({
       config,
       sid: 1n,

@@ -60,7 +60,7 @@ export class Lockstep {
   /** @param settings the spec's form of `config` */
   constructor(service: SteppedService, settings: Settings, config: Partial<ServerConfig> = {}) {
     const { tickTime, minSessionTimeout, maxSessionTimeout } = settings
-    const release = settings.existsNeedsRead === true ? '3.9' : null
+    const release = settings.existsNeedsRead === true ? '3.9' : '3.8'
     this.bench = new Bench({ tickTime, minSessionTimeout, maxSessionTimeout, release, ...config })
     this.driver = new ServiceDriver(service, service.initial(settings, { now: this.bench.now }), {
       stepped: ({ outputs }) => this.expect(outputs),

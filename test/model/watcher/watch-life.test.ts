@@ -29,7 +29,7 @@ const eventTypes: Readonly<Record<Change, number>> = {
 const unreadable = openAcl.map(({ id }) => ({ perms: Perms.ALL & ~Perms.READ, id }))
 const writer = 1
 const coverage = new TransitionCoverage()
-const bench = new Bench({ maxClientCnxns: 0 })
+const bench = new Bench({ maxClientCnxns: 0, release: '3.8' })
 bench.connect(writer)
 let connections = writer
 

@@ -86,7 +86,7 @@ test('an alias, an unknown command and a wrong argument are answered as by Apach
 
 test('passwords in zoo.cfg are not shown', async (t) => {
   const text =
-    'dataDir=/d\nssl.keyStore.password = se\\\n  cret\nDigestAuthenticationProvider.superDigest:super:secret\n'
+    'dataDir=/d\nssl.keyStore.password = se\\\n  cret\nDigestAuthenticationProvider.superDigest:super:secret\n# ssl.keyStore.password=old secret\n! it was secret\n'
   const port = await adminFor(t, (await serveFor(t)).server, text)
   for (const name of ['initial_configuration', 'system_properties']) {
     const answer = (await ask(port, `/commands/${name}`)).text

@@ -28,12 +28,8 @@ export const accessKeys: Effects = {
         await errOf(client, { op: 'check', path: '/', version: -1 }), // WIRE-54
       ]
     }
-    t.deepEqual(await answers([]), [ErrorCode.Ok, ErrorCode.Ok, ErrorCode.Ok])
-    t.deepEqual(await answers(['release=3.9']), [
-      ErrorCode.NoAuth,
-      ErrorCode.NoWatcher,
-      ErrorCode.Unimplemented,
-    ])
+    t.deepEqual(await answers(['release=3.8']), [ErrorCode.Ok, ErrorCode.Ok, ErrorCode.Ok])
+    t.deepEqual(await answers([]), [ErrorCode.NoAuth, ErrorCode.NoWatcher, ErrorCode.Unimplemented])
   },
   async 'DigestAuthenticationProvider.superDigest'(t) {
     const digest = createHash('sha1').update('super:secret').digest('base64')

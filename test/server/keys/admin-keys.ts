@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { createConnection } from 'node:net'
 import type { ExecutionContext } from 'ava'
+import { hasAdmin } from '../../../src/server/config/config.js'
 import { adminFor, ask } from '../../support/admin.js'
 import { Authority } from '../../support/certificates.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
@@ -10,7 +11,8 @@ import { configOf, create, type Effects, run } from './keyed-server.js'
 
 /** The admin server's port; 0 if it is off. */
 async function adminOf(t: ExecutionContext, lines: readonly string[]): Promise<number> {
-  return adminFor(t, (await run(t, lines)).server)
+  const { server } = await run(t, ['admin.enableServer=true', ...lines])
+  return hasAdmin(server.config) ? adminFor(t, server) : 0
 }
 
 /** The same with a certificate for both sides, and the authority that vouches for it. */
@@ -69,7 +71,9 @@ export const adminKeys: Effects = {
     t.is((await ask(port, '/commands/ruok', { tls: { ca, cert: own, key: own } })).status, 200)
     const asked = { headers: { authorization: 'x509' }, tls: { ca, cert: own, key: own } }
     t.is((await ask(port, '/commands/snapshot?streaming=false', asked)).status, 200)
-    t.throws(() => configOf(['admin.needClientAuth=true']), { message: /expected admin\.forceHttps=true/ })
+    t.throws(() => configOf(['admin.enableServer=true', 'admin.needClientAuth=true']), {
+      message: /expected admin\.forceHttps=true/,
+    })
   },
   async 'admin.snapshot.enabled'(t) {
     const port = await adminOf(t, ['admin.snapshot.enabled=false'])

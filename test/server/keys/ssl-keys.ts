@@ -86,50 +86,75 @@ class Sides {
   }
 }
 
+type SideEffects = Readonly<Record<string, (t: ExecutionContext, sides: Sides) => Promise<void>>>
+
+const keyStoreEffects = (store: string): SideEffects => ({
+  async [`${store}.password`](t, sides) {
+    const location = `${store}.location=${sides.authority.issue('secret', { password: 'hush' })}`
+    await t.throwsAsync(sides.side([location]), { message: /its password is missing/ })
+    await t.throwsAsync(sides.side([location, `${store}.password=loud`]), { message: /password is wrong/ })
+    const lines = [location, `${store}.password=hush`]
+    t.is((await sides.meet(lines, lines)).refusal, undefined)
+  },
+  async [`${store}.passwordPath`](t, sides) {
+    const file = join(sides.path, 'password')
+    writeFileSync(file, 'hush\n')
+    const location = `${store}.location=${sides.authority.issue('secret', { password: 'hush' })}`
+    await t.notThrowsAsync(sides.side([location, `${store}.passwordPath=${file}`, `${store}.password=loud`]))
+  },
+  async [`${store}.type`](t, sides) {
+    const location = `${store}.location=${sides.authority.issue('plain')}`
+    await t.throwsAsync(sides.side([location, `${store}.type=JKS`]), { message: /the content is PEM/ })
+  },
+})
+
+const trustStoreEffects = (store: string): SideEffects => ({
+  async [`${store}.password`](t, sides) {
+    const location = `${store}.location=${sides.authority.trustedAsJks('hush')}`
+    await t.throwsAsync(sides.side([location, `${store}.password=loud`]), { message: /password/ })
+    t.is((await sides.meet([location, `${store}.password=hush`], [])).refusal, undefined)
+  },
+  async [`${store}.passwordPath`](t, sides) {
+    const file = join(sides.path, 'password')
+    writeFileSync(file, 'hush')
+    const location = `${store}.location=${sides.authority.trustedAsJks('hush')}`
+    await t.notThrowsAsync(sides.side([location, `${store}.passwordPath=${file}`, `${store}.password=loud`]))
+  },
+  async [`${store}.type`](t, sides) {
+    const location = `${store}.location=${sides.authority.trusted}`
+    await t.throwsAsync(sides.side([location, `${store}.type=PKCS12`]), { message: /the content is PEM/ })
+  },
+})
+
 export function sslEffects(prefix: Prefix): Effects {
   const elsewhere = { names: ['DNS:elsewhere.example'] }
   const notAccepted = /its certificate is not accepted/
-  const effects: Readonly<Record<string, (t: ExecutionContext, sides: Sides) => Promise<void>>> = {
+  const effects: SideEffects = {
     async 'keyStore.location'(t, sides) {
       const strange = `keyStore.location=${sides.stranger.issue('server')}`
       t.regex((await sides.meet([], [strange])).refusal ?? '', notAccepted)
       t.regex((await sides.meet([strange], [])).refusal ?? '', notAccepted)
     },
-    async 'keyStore.password'(t, sides) {
-      const location = `keyStore.location=${sides.authority.issue('secret', { password: 'hush' })}`
-      await t.throwsAsync(sides.side([location]), { message: /its password is missing/ })
-      await t.throwsAsync(sides.side([location, 'keyStore.password=loud']), { message: /password is wrong/ })
-      t.is((await sides.meet([location, 'keyStore.password=hush'], [])).refusal, undefined)
-    },
-    async 'keyStore.passwordPath'(t, sides) {
-      const file = join(sides.path, 'password')
-      writeFileSync(file, 'hush\n')
-      const location = `keyStore.location=${sides.authority.issue('secret', { password: 'hush' })}`
-      await t.notThrowsAsync(
-        sides.side([location, `keyStore.passwordPath=${file}`, 'keyStore.password=loud']),
-      )
-    },
-    async 'keyStore.type'(t, sides) {
-      await t.throwsAsync(sides.side(['keyStore.type=JKS']), { message: /the content is PEM/ })
-    },
     async 'trustStore.location'(t, sides) {
       const strange = `trustStore.location=${sides.stranger.trusted}`
       t.regex((await sides.meet([strange], [])).refusal ?? '', notAccepted)
     },
-    async 'trustStore.password'(t, sides) {
-      const location = `trustStore.location=${sides.authority.trustedAsJks('hush')}`
-      await t.throwsAsync(sides.side([location, 'trustStore.password=loud']), { message: /password/ })
-      t.is((await sides.meet([location, 'trustStore.password=hush'], [])).refusal, undefined)
+    async 'client.keyStore.location'(t, sides) {
+      const strange = `client.keyStore.location=${sides.stranger.issue('server')}`
+      t.regex((await sides.meet([], [strange])).refusal ?? '', notAccepted)
+      t.is((await sides.meet([strange], [])).refusal, undefined)
     },
-    async 'trustStore.passwordPath'(t, sides) {
-      const file = join(sides.path, 'password')
-      writeFileSync(file, 'hush')
-      const location = `trustStore.location=${sides.authority.trustedAsJks('hush')}`
-      await t.notThrowsAsync(sides.side([location, `trustStore.passwordPath=${file}`]))
+    async 'server.trustStore.location'(t, sides) {
+      const strange = `server.trustStore.location=${sides.stranger.trusted}`
+      t.regex((await sides.meet([strange], [])).refusal ?? '', notAccepted)
+      t.is((await sides.meet([], [strange])).refusal, undefined)
+      const certified = `client.keyStore.location=${sides.stranger.issue('server')}`
+      t.is((await sides.meet([strange], [certified])).refusal, undefined)
     },
-    async 'trustStore.type'(t, sides) {
-      await t.throwsAsync(sides.side(['trustStore.type=PKCS12']), { message: /the content is PEM/ })
-    },
+    ...keyStoreEffects('keyStore'),
+    ...keyStoreEffects('client.keyStore'),
+    ...trustStoreEffects('trustStore'),
+    ...trustStoreEffects('server.trustStore'),
     async clientAuth(t, sides) {
       const strange = [`keyStore.location=${sides.stranger.issue('client')}`]
       for (const value of ['need', 'want'])

@@ -6,6 +6,7 @@ import { startServer } from '../../../src/server/io/server.js'
 import type { ServerCore } from '../../../src/server/core.js'
 import { startWithoutQuorum } from '../members.js'
 import { apacheSettings } from '../../../spec/tree/default-settings.js'
+import { hideSecrets } from '../../../src/server/io/hide-secrets.js'
 import { lineTracer } from '../../../src/server/trace/trace-codec.js'
 import { malformedFrame } from '../../../src/compare/scenario/malformed-frame.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
@@ -48,7 +49,11 @@ export class ServerWorld implements World {
   private now = scenarioStart
 
   constructor(private settings = apacheSettings) {
-    const write = lineTracer('server', (line) => this.trace.push(line))
+    // As in `serve --trace`, so that every scenario shows that the stand-ins for passwords keep a trace valid.
+    const write = hideSecrets(
+      lineTracer('server', (line) => this.trace.push(line)),
+      'sha1',
+    )
     this.tracer = (event: Parameters<typeof write>[0]) => {
       const { input } = event
       if (input.type === 'commit' && input.cause === 'expire') {
@@ -233,7 +238,7 @@ export class ServerWorld implements World {
       maxSessionTimeout,
     } = this.settings
     return {
-      release: this.settings.existsNeedsRead === true ? '3.9' : null,
+      release: this.settings.existsNeedsRead === true ? '3.9' : '3.8',
       skipAcl,
       extendedTypes,
       enforceQuota,

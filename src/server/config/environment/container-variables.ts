@@ -3,6 +3,7 @@
  * `ZOOKEEPER_…` those of Confluent's.
  */
 import { memberKeys, offeredKeys } from '../config.js'
+import { lettersOf } from '../counting-lines.js'
 import { knownKeys } from '../known-keys.js'
 import { refusedKeys } from '../refused-keys.js'
 
@@ -58,8 +59,6 @@ export const variables = { ...ofOfficial, ...ofBitnami }
 /** Bitnami's words for a switch that is on. */
 export const isOn = (value: string): boolean => /^(1|true|yes)$/i.test(value.trim())
 
-/** Normalizes a name, so that `tickTime` matches `TICK_TIME`. */
-const lettersOf = (name: string) => name.replace(/[^a-z\d]/gi, '').toLowerCase()
 const keyOfLetters = new Map([
   ...[...knownKeys.filter(({ prefix }) => !prefix), ...refusedKeys, ...offeredKeys, ...memberKeys].map(
     ({ key }) => [lettersOf(key), key] as const,

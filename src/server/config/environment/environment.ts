@@ -1,7 +1,7 @@
 /** Settings from environment variables alone: those of container images, and Java's options. */
 import { demandedSchemes } from '../check-access.js'
 import { ConfigError } from '../config-error.js'
-import type { PlacedLine } from '../counting-lines.js'
+import { bareKey, type PlacedLine } from '../counting-lines.js'
 import { type ReadConfig, readConfig } from '../read-config.js'
 import {
   imageDefaults,
@@ -94,6 +94,7 @@ function linesOfMembers(
   return [{ text: `server.1=localhost:2888:3888${port === undefined ? ';2181' : ''}`, from: byDefault }]
 }
 
+const defaultDataDir = 'dataDir=./zoospec-data'
 const byDefault = 'ZOO_SERVERS by default'
 
 /** The result of reading variables. */
@@ -112,7 +113,10 @@ export function readEnvironment(
   options: readonly PlacedLine[] = linesOfJavaOptions(environment),
 ): ReadEnvironment {
   const settings = linesOfVariables(environment)
-  const lines = [...settings, ...linesOfMembers(environment, settings)]
+  const hasDataDir = [...settings.map(keyOf), ...options.map(({ key }) => bareKey(key))].includes('dataDir')
+  // The text may be stored as a `zoo.cfg`, which needs this key.
+  const dataDir = hasDataDir ? [] : [{ text: defaultDataDir, from: 'the defaults' }]
+  const lines = [...dataDir, ...settings, ...linesOfMembers(environment, settings)]
   // The parser reports line numbers of the generated text. This replaces each by the line's variable.
   const named = (message: string) =>
     message.replace(/\bthe environment:(\d+)/g, (_, line: string) => lines[Number(line) - 1]!.from)
@@ -131,6 +135,9 @@ export function readEnvironment(
       places,
       warnings: [
         ...warnings,
+        ...(hasDataDir
+          ? []
+          : [`the environment: ZOO_DATA_DIR is not set; data goes to ${read.config.dataDir}`]),
         ...rejectUnknown(environment, namesOf(environment)),
         ...(read.ensemble === undefined ? notesOnNumber(environment, lines) : []),
       ],
@@ -163,7 +170,7 @@ export function notesOnUnusedServers(environment: Environment, { ensemble }: Rea
 
 /** The settings without a file and variables: the loopback address, and Java's options. Throws {@link ConfigError}. */
 export function readDefaults(options: readonly PlacedLine[]): ReadConfig {
-  const read = readConfig('dataDir=./zoospec-data', 'the defaults', undefined, options)
+  const read = readConfig(defaultDataDir, 'the defaults', undefined, options)
   for (const key of ['clientPortAddress', 'secureClientPortAddress'] as const)
     if (!read.places.has(key)) read.config[key] = '127.0.0.1'
   return read

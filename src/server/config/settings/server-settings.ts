@@ -193,13 +193,15 @@ const metricsSettings = {
  * In the order of the documentation.
  */
 const adminSettings = {
-  adminEnabled: flag('admin.enableServer', true, {
+  /** Null if no line decides. Use `hasAdmin`. */
+  adminEnabled: flag<boolean | null>('admin.enableServer', null, {
+    default: 'true if `admin.serverPort` is set',
     about: 'Whether the server offers [commands and a page](admin.md) by HTTP.',
   }),
   adminPort: int('admin.serverPort', -1, {
     max: 65_535,
     default: '8080; any free one if `clientPort` is 0',
-    about: 'The port for HTTP. If it is in use, the server logs a warning and runs without the admin server.',
+    about: 'The port for HTTP. If it is in use, the server doesn’t start.',
   }),
   adminAddress: parsed('admin.serverAddress', '127.0.0.1', {
     expects: 'an address of this machine',
@@ -334,6 +336,7 @@ function hoursOf(text: string): number | undefined {
 /** In the order of the documentation. */
 export const serverSettings = {
   dataDir: text('dataDir', './zoospec-data', {
+    default: 'required in a file; ./zoospec-data without one',
     expects: 'the path of a directory',
     about: 'Snapshots, and the transaction log unless `dataLogDir` is set.',
   }),
@@ -456,11 +459,11 @@ export const serverSettings = {
   ...accessSettings,
   ...metricsSettings,
   ...saslSettings,
-  release: parsed<'3.9' | null>('release', null, {
-    expects: '3.9',
-    read: (value) => (value === '3.9' ? value : undefined),
+  release: parsed<'3.8' | '3.9'>('release', '3.9', {
+    expects: '3.8 or 3.9',
+    read: (value) => (value === '3.8' || value === '3.9' ? value : undefined),
     about:
-      'Also refuses [what Apache 3.9 refuses](running.md#apache-38-and-39) and 3.8.0 allows, such as `exists` without READ.',
+      '`3.8` accepts [what Apache 3.9 refuses](running.md#apache-38-and-39) and 3.8.0 allows, such as `exists` without READ.',
   }),
   enforceQuota: flag('enforceQuota', false, {
     about: 'Whether writes that exceed a hard quota are rejected.',

@@ -148,13 +148,13 @@ export function decimal(key: string, initial: number, description: Description) 
 }
 
 /** A switch. As in Apache, `true` and `false` may be in capitals, `yes` and `no` not. */
-export function flag(
+export function flag<T = boolean>(
   key: string,
-  initial: boolean,
+  initial: NoInfer<T> | boolean,
   { word = 'true', ...description }: Description & { word?: 'true' | 'yes' },
 ) {
   const [yes, no] = word === 'true' ? ['true', 'false'] : ['yes', 'no']
-  return parsed(key, initial, {
+  return parsed<T | boolean>(key, initial, {
     expects: `${yes} or ${no}`,
     default: initial ? yes : no,
     ...(initial && word === 'true' ? { otherwise: 'false' } : {}),

@@ -58,6 +58,16 @@ export function ssl(prefix: TlsSettings['prefix'], others: string): Setting<TlsS
       'The certificate of this server with its chain, and its private key. The file can contain one certificate for each kind of key.',
     ),
     trustStore: store(`${prefix}trustStore`, initial, `The certificates of ${others}, or of their CAs.`),
+    clientKeyStore: store(
+      `${prefix}client.keyStore`,
+      initial,
+      `Replaces \`${prefix}keyStore\` for outgoing connections, such as those of \`zoospec status\`.`,
+    ),
+    serverTrustStore: store(
+      `${prefix}server.trustStore`,
+      initial,
+      `Replaces \`${prefix}trustStore\` for incoming connections.`,
+    ),
     clientAuth: parsed(`${prefix}clientAuth`, initial.clientAuth, {
       expects: 'need, want or none',
       about: `Whether ${others} must have a certificate, may have one, or aren’t asked for it.`,

@@ -105,8 +105,13 @@ function unreachable(origin: string, error: unknown): AdminError {
   const reason = reasonOf(error)
   const hint = hints.find(([pattern]) => pattern.test(reason))?.[1]
   const isSecure = origin.startsWith('https:')
-  return new AdminError(`${origin} does not answer: ${reason}${isSecure && hint ? `. ${hint}` : ''}`)
+  const isClosed = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED'
+  const advice = isClosed ? switchOn : isSecure ? hint : undefined
+  return new AdminError(`${origin} does not answer: ${reason}${advice === undefined ? '' : `. ${advice}`}`)
 }
+
+const switchOn =
+  'A server listens there only with admin.enableServer=true in its zoo.cfg, or with zoospec serve --admin-port'
 
 /** What to do about an error of TLS. */
 const hints: readonly (readonly [RegExp, string])[] = [

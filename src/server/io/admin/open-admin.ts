@@ -7,10 +7,12 @@ import { History } from '../../admin/history.js'
 import { collectOverview, type MemberQuery, type SrvrReply } from '../../admin/collect-overview.js'
 import { addressText } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'
-import type { ServerConfig } from '../../config/config.js'
+import { adminPortOf, type ServerConfig } from '../../config/config.js'
+import { ConfigError } from '../../config/config-error.js'
 import { deriveLimits } from '../../limits.js'
 import { kindOf, RepeatLimit } from '../../repeat-limit.js'
 import { reasonOf } from '../../storage/errors.js'
+import { defaultTls } from '../../../base/tls/tls-settings.js'
 import { TlsContext } from '../tls/tls-context.js'
 import { statusOf } from '../../../base/io/four-letter-words.js'
 import { listenerFor } from './http-messages.js'
@@ -19,60 +21,66 @@ import { LongAnswers } from './long-answers.js'
 import { oneAtATime, type ExcessListener } from './one-at-a-time.js'
 import { administered, namesOf, type OwnServer } from './own-server.js'
 
-/** Where Apache's admin server listens. */
-const usualPort = 8080
-
 /**
- * Never rejects, because the server works without it: a port that can't be had is logged.
- * @param configurationText the text of `zoo.cfg`; null without one @returns undefined where it is off
+ * Throws {@link ConfigError} if the port can't be had, because the address would then lead to another server's data.
+ * @param starting a server that is still starting; requests wait for it
+ * @param configurationText the text of `zoo.cfg`; null without one
  */
 export async function openAdmin(
-  server: OwnServer,
+  starting: OwnServer | Promise<OwnServer>,
   config: ServerConfig,
   logger: Logger,
   configurationText: string | null,
-): Promise<HttpPort | undefined> {
-  if (!config.adminEnabled) return undefined
+): Promise<HttpPort> {
   const { adminAddress: host, adminForceHttps: isSecure } = config
-  const port = config.adminPort === -1 ? (config.clientPort === 0 ? 0 : usualPort) : config.adminPort
+  const started = Promise.resolve(starting)
   const history = new History()
   const refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
   const onExcess: ExcessListener = (peer, reason) =>
     refusals.write(kindOf(reason), performance.now(), { peer }, `admin server: connection closed: ${reason}`)
+  const answer = started.then((server) => answers(server, config, logger, configurationText, history))
   const listener = listenerFor(
-    answers(server, config, logger, configurationText, history),
+    async (request) => (await answer)(request),
     config.x509SuperUser,
     (error) => logger.error({ err: error }, 'admin server: a request failed'),
     new LongAnswers(deriveLimits(config).maxWaitMs, onExcess),
   )
-  try {
-    const tls = await tlsOf(config, logger)
-    const idleTimeout = config.adminIdleTimeoutMs
-    const refused: Required<HttpOptions>['refused'] = (client, reason) =>
-      refusals.write(
-        kindOf(reason),
-        performance.now(),
-        { ...client },
-        `admin server: connection refused: ${reason}`,
-      )
-    const options = { port, host, idleTimeout, tls, isUnified: !isSecure, refused }
-    const opened = await openHttpPort(options, oneAtATime(listener, onExcess))
-    const timer = setInterval(() => {
+  const tls = await loadAdminTls(config, logger)
+  const refused: Required<HttpOptions>['refused'] = (client, reason) =>
+    refusals.write(
+      kindOf(reason),
+      performance.now(),
+      { ...client },
+      `admin server: connection refused: ${reason}`,
+    )
+  const opened = await openHttpPort(
+    {
+      port: adminPortOf(config),
+      host,
+      idleTimeout: config.adminIdleTimeoutMs,
+      tls,
+      isUnified: !isSecure,
+      refused,
+    },
+    oneAtATime(listener, onExcess),
+  ).catch((error: unknown) => {
+    throw adminPortError(error, config)
+  })
+  let timer: NodeJS.Timeout | undefined
+  void started.then((server) => {
+    timer = setInterval(() => {
       history.take(server.core, Date.now())
       refusals.tick(performance.now())
     }, 1000).unref()
     const address = addressText({ host, port: opened.port })
     logger.info({ page: `${isSecure ? 'https' : 'http'}://${address}/` }, 'admin server listens')
-    return {
-      port: opened.port,
-      close() {
-        clearInterval(timer)
-        return opened.close()
-      },
-    }
-  } catch (error) {
-    logger.warn({ port, host }, `the admin server is off: ${explain(error, port, host)}`)
-    return undefined
+  })
+  return {
+    port: opened.port,
+    close() {
+      clearInterval(timer)
+      return opened.close()
+    },
   }
 }
 
@@ -99,21 +107,27 @@ function answers(
   return (request) => admin.answer(request)
 }
 
-/** HTTPS has the certificate that the servers show each other, as in Apache. */
-async function tlsOf(config: ServerConfig, logger: Logger): Promise<TlsContext | undefined> {
+/** HTTPS uses `ssl.quorum.keyStore` and `ssl.quorum.trustStore`. As in Apache, the stores for one direction don't apply. */
+export async function loadAdminTls(config: ServerConfig, logger: Logger): Promise<TlsContext | undefined> {
   const { quorumTls, adminForceHttps, adminPortUnification, adminNeedClientAuth } = config
   if (!adminForceHttps && !adminPortUnification) return undefined
-  return TlsContext.load({ ...quorumTls, clientAuth: adminNeedClientAuth ? 'need' : 'none' }, logger)
+  const { clientKeyStore, serverTrustStore } = defaultTls('ssl.quorum.')
+  const clientAuth = adminNeedClientAuth ? 'need' : 'none'
+  return TlsContext.load({ ...quorumTls, clientKeyStore, serverTrustStore, clientAuth }, logger)
 }
 
-function explain(error: unknown, port: number, host: string): string {
-  const { code } = error as NodeJS.ErrnoException
-  if (code === 'EADDRINUSE')
-    return `port ${port} is in use; set admin.serverPort to a free port, or admin.enableServer=false`
-  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
-    return `admin.serverAddress is ${host}, which is no address of this machine`
-  if (code === 'EACCES') return `port ${port} is not permitted; set admin.serverPort to 1024 or more`
-  return reasonOf(error)
+/** The refusal for an error of listening on the admin server's port. */
+export function adminPortError(error: unknown, config: ServerConfig): ConfigError {
+  const [port, host] = [adminPortOf(config), config.adminAddress]
+  const noAddress = `admin.serverAddress is ${host}, which is no address of this machine; correct it`
+  const problems: Readonly<Record<string, string>> = {
+    EADDRINUSE: `port ${port} is in use; set admin.serverPort to a free port`,
+    EACCES: `port ${port} is not permitted; set admin.serverPort to 1024 or more`,
+    EADDRNOTAVAIL: noAddress,
+    ENOTFOUND: noAddress,
+  }
+  const problem = problems[(error as NodeJS.ErrnoException).code ?? ''] ?? `${reasonOf(error)}; correct that`
+  return new ConfigError(`the admin server can't listen: ${problem}, or set admin.enableServer=false`)
 }
 
 const period = 1000

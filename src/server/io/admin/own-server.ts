@@ -1,10 +1,9 @@
 /** Adapts a standalone server or ensemble member in this process to the admin server's interface, for `open-admin.ts`. */
 import { hostname } from 'node:os'
 import type { AdministeredServer } from '../../admin/administered.js'
-import { isSecret } from '../../admin/without-secrets.js'
 import type { Backup } from '../../backup/backup.js'
 import type { ServerConfig } from '../../config/config.js'
-import { parseProperties } from '../../config/properties.js'
+import { publicProperties } from '../../config/secrets.js'
 import type { ServerCore } from '../../core.js'
 import type { MemberStatus } from '../../ensemble/member-status.js'
 import { processInfo } from '../process-info.js'
@@ -51,8 +50,8 @@ export function namesOf(server: OwnServer, { adminAddress }: ServerConfig): Read
 
 /** Apache makes a system property of each line of `zoo.cfg`. */
 function settings(text: string): readonly (readonly [string, string])[] {
-  return parseProperties(text).map(({ key, value }) => [
+  return publicProperties(text).map(({ key, value }) => [
     key.startsWith('zookeeper.') ? key : `zookeeper.${key}`,
-    isSecret(key) ? '***' : value,
+    value,
   ])
 }

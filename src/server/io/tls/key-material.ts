@@ -15,57 +15,76 @@ import { Revocations } from './revocations.js'
 import { type LocatedStore, readStore } from './store-file.js'
 import { Trust } from './trust.js'
 
-/** What a server shows, and whom it accepts. */
-export interface Material {
-  /** For accepted connections, and for those to other servers: a certificate can be for one of the two. */
-  readonly options: Readonly<Record<CertifiedUse, SecureContextOptions>>
+/** What a server shows, and whom it accepts: as the `server` of an incoming connection, and as the `client` of an outgoing one. */
+export type Material = Readonly<Record<CertifiedUse, RoleMaterial>>
+
+interface RoleMaterial {
+  readonly options: SecureContextOptions
   readonly trust: Trust
 }
 
 /** Throws {@link TlsError} if a file is missing or wrong. */
 export async function readMaterial(settings: TlsSettings, logger: Logger): Promise<Material> {
-  const { prefix, keyStore, trustStore, clientAuth } = settings
+  const { prefix, keyStore, trustStore, clientKeyStore, serverTrustStore, clientAuth } = settings
   if (!isLocated(keyStore))
     throw new TlsError(
       `${prefix}keyStore.location is missing; expected a file with this server's certificate and its private key`,
     )
-  if (!isLocated(trustStore) && clientAuth !== 'none')
+  // Members connect to each other, so they need a store for that direction too.
+  const isOnlyInbound = prefix === 'ssl.' && isLocated(serverTrustStore)
+  if (!isLocated(trustStore) && clientAuth !== 'none' && !isOnlyInbound)
     throw new TlsError(
       `${prefix}trustStore.location is missing; expected a file with the authorities of accepted certificates, or ${prefix}clientAuth=none`,
     )
-  const own = await readStore(keyStore, `${prefix}keyStore`)
-  const { location } = keyStore
-  reportOwn(own, ownCertificates(own, 'server', location), location, logger)
+  const readOwn = async (store: LocatedStore, name: string, use: CertifiedUse) => {
+    const { location } = store
+    const content = await readStore(store, prefix + name)
+    reportOwn(content, ownCertificates(content, use, location), location, logger)
+    return { content, location }
+  }
+  const own = await readOwn(keyStore, 'keyStore', 'server')
+  const outboundOwn = isLocated(clientKeyStore)
+    ? await readOwn(clientKeyStore, 'client.keyStore', 'client')
+    : own
   const trusted = isLocated(trustStore)
-    ? await readTrusted(trustStore, settings, logger)
+    ? await readTrusted(trustStore, 'trustStore', settings, logger)
     : { trust: new Trust([]), options: {} }
-  const shared = { ...trusted.options, ...negotiated(settings, logger) }
-  const options = (use: CertifiedUse): SecureContextOptions => {
-    const shown = ownCertificates(own, use, location)
-    const material = {
-      ...shared,
+  const inboundTrusted = isLocated(serverTrustStore)
+    ? await readTrusted(serverTrustStore, 'server.trustStore', settings, logger)
+    : trusted
+  const versions = negotiated(settings, logger)
+  const combine = (
+    use: CertifiedUse,
+    { content, location }: typeof own,
+    others: RoleMaterial,
+  ): RoleMaterial => {
+    const shown = ownCertificates(content, use, location)
+    const options = {
+      ...others.options,
+      ...versions,
       key: shown.map(({ key }) => key.export({ format: 'pem', type: 'pkcs8' })),
       cert: shown.map(({ chain }) => chain.map(String).join('')),
     }
     try {
-      createSecureContext(material)
+      createSecureContext(options)
     } catch (error) {
       throw new TlsError(`${location}: can't be used for TLS (${reasonOf(error)})`)
     }
-    return material
+    return { options, trust: others.trust }
   }
-  return { options: { server: options('server'), client: options('client') }, trust: trusted.trust }
+  return { server: combine('server', own, inboundTrusted), client: combine('client', outboundOwn, trusted) }
 }
 
 const isLocated = (store: StoreSettings): store is LocatedStore => store.location !== null
 
 async function readTrusted(
   store: LocatedStore,
+  name: string,
   { prefix, crl }: TlsSettings,
   logger: Logger,
-): Promise<Pick<Material, 'trust'> & { readonly options: SecureContextOptions }> {
+): Promise<RoleMaterial> {
   const { location } = store
-  const { certificates, revoked } = await readStore(store, `${prefix}trustStore`)
+  const { certificates, revoked } = await readStore(store, prefix + name)
   const trusted = certificates.filter(({ isTrusted }) => isTrusted)
   if (trusted.length === 0)
     throw new TlsError(

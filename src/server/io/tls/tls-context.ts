@@ -44,8 +44,10 @@ export class TlsContext {
 
   /** Calls {@link reload} when a file changes. @returns a function that stops watching */
   watch(): () => void {
-    const { keyStore, trustStore } = this.settings
-    const files = [keyStore.location, trustStore.location].filter((file) => file !== null)
+    const { keyStore, trustStore, clientKeyStore, serverTrustStore } = this.settings
+    const files = [keyStore, trustStore, clientKeyStore, serverTrustStore].flatMap(
+      ({ location }) => location ?? [],
+    )
     const changed = (): void => void this.reload()
     for (const file of files) watchFile(file, { interval: watchInterval, persistent: false }, changed)
     return () => {
@@ -60,7 +62,7 @@ export class TlsContext {
   serverOptions(): TlsOptions {
     const { clientAuth, handshakeTimeoutMs } = this.settings
     return {
-      ...this.material.options.server,
+      ...this.material.server.options,
       requestCert: clientAuth !== 'none',
       rejectUnauthorized: false,
       handshakeTimeout: handshakeTimeoutMs,
@@ -72,7 +74,7 @@ export class TlsContext {
   /** For `tls.connect`, which then accepts every certificate: ask {@link refusalOf}. @param host its name or address */
   clientOptions(host: string): ConnectionOptions {
     return {
-      ...this.material.options.client,
+      ...this.material.client.options,
       host,
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
@@ -111,7 +113,8 @@ export class TlsContext {
     if (certificate === undefined)
       return isInbound && clientAuth === 'want' ? {} : { refusal: 'it shows no certificate' }
     const use = isInbound ? 'client' : 'server'
-    const problem = this.material.trust.refusalOf({ certificates, use, isVerified: socket.authorized })
+    const { trust } = this.material[isInbound ? 'server' : 'client']
+    const problem = trust.refusalOf({ certificates, use, isVerified: socket.authorized })
     return { certificate, refusal: problem && `its certificate is not accepted: ${problem}` }
   }
 }
