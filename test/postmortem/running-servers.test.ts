@@ -39,12 +39,25 @@ test('a znode that one server lacks, servers of no ensemble, and a silent one ar
   t.is(code, 1)
   t.true(text.includes(`${silent} does not answer\n`), text)
   t.true(text.includes(`${other.address} is standalone`), text)
-  t.true(
-    text.includes(
-      `/only-here differs: ${one.address}: version 0 by 0x2, ACL version 0; ${other.address}: missing\n`,
-    ),
+  t.regex(
     text,
+    new RegExp(`/only-here differs: ${one.address}: version 0 by 0x2, .*; ${other.address}: missing\n`),
   )
+})
+
+test('different data or a different ACL is a finding, although versions and zxids are equal', async (t) => {
+  const ensemble = await Members.serving(t, 3)
+  const addresses = ensemble.addresses.map(({ host, port }) => `${host}:${port}`).join()
+  const readable = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]
+  for (const sid of [1, 2, 3])
+    for (const txn of [
+      { ...create('/data'), data: Buffer.from(sid === 1 ? 'one' : 'two') },
+      { ...create('/acl'), ...(sid === 1 && { acl: readable }) },
+    ])
+      ensemble.server(sid).tree.apply(at(1, 0, txn), () => {})
+  const { code, text } = await run(addresses)
+  t.is(code, 1)
+  t.regex(text, /^\/data differs: .*\n\/acl differs: .*\n$/)
 })
 
 test('an ephemeral znode without its session is a finding', async (t) => {
@@ -69,7 +82,7 @@ test('a server that demands authentication is reported as refusing, with its key
 interface Changes {
   /** Answers to four-letter words. */
   readonly words?: Readonly<Record<string, string>>
-  /** A path for which `exists` answers NoAuth. */
+  /** A path for which `getData` answers NoAuth. */
   readonly hidden?: string
 }
 
@@ -86,7 +99,7 @@ async function changed(
     client.on('data', (frame: Buffer) => {
       const answer = words[frame.toString()]
       if (answer !== undefined) return void client.end(answer)
-      if (hidden === undefined || !frame.includes(hidden) || frame.readInt32BE(8) !== OpCode.exists)
+      if (hidden === undefined || !frame.includes(hidden) || frame.readInt32BE(8) !== OpCode.getData)
         return void server.write(frame)
       const refusal = Buffer.alloc(20)
       refusal.writeInt32BE(16)
@@ -130,7 +143,7 @@ test('only what servers really answer is compared, and the line names the rest',
   )
   t.regex(await ask(answering('srvr', refusal)), /^1 zk1 refuses the four-letter word srvr; .*4lw/)
   t.regex(await ask(answering('hash', '80: 0', '80: 7', '80: 8')), /^1 the digests .* zk2: 7; zk3: 8\n$/)
-  t.regex(await ask([{ hidden: '/private' }]), /^0 .*not compared: the contents of 2 znodes/)
+  t.regex(await ask([{ hidden: '/private' }]), /^3 inconclusive.*not compared: 2 znodes with an ACL/)
 
   const conf = (...sids: number[]) =>
     sids.map((sid) => `server.${sid}=zk${sid}:2888:3888:participant\n`).join('')
@@ -146,7 +159,7 @@ test('only what servers really answer is compared, and the line names the rest',
   t.regex(await ask([]), /^0 (?!.*member)/)
   t.regex(await ask(answering('conf', '', '', '')), /^0 .*not compared: lists of members/)
 
-  t.regex(await ask([], '--reads', '1'), /^0 .*not compared: the other znodes/)
+  t.regex(await ask([], '--reads', '1'), /^3 inconclusive.*not compared: the other znodes/)
   change(1, create('/private/deep/only-here'))
   t.regex(await ask([], '--reads', '1'), /^1 the counts of znodes differ at \w+: zk1: 8; zk2 and zk3: 7\n/)
 })

@@ -13,6 +13,8 @@ interface EnsembleFindings {
   readonly findings: readonly string[]
   /** What was compared, and what was not. */
   readonly summary: string
+  /** Whether every znode was compared. */
+  readonly isComplete: boolean
 }
 
 interface ComparisonResult {
@@ -20,6 +22,7 @@ interface ComparisonResult {
   /** Parts of the summary. */
   readonly done?: readonly string[]
   readonly skipped?: readonly string[]
+  readonly omitsZnodes?: boolean
 }
 
 /** The limit on findings of one kind. */
@@ -47,17 +50,27 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
     results.push(walked, await compareCounts(trees))
     if (leader !== undefined) results.push(await orphansOf(leader, trees, walked.owned))
   } catch (error) {
-    results.push({ findings: [`${(error as Error).message}; the comparison is incomplete`] })
+    results.push({
+      findings: [`${(error as Error).message}; the comparison is incomplete`],
+      omitsZnodes: true,
+    })
   } finally {
     await Promise.all(trees.map((tree) => tree.close()))
   }
   results.push(await compareDigests(serving))
-  const all = (part: keyof ComparisonResult) => results.flatMap((each) => each[part] ?? [])
+  const all = (part: 'findings' | 'done' | 'skipped') => results.flatMap((each) => each[part] ?? [])
   const led = leader === undefined ? '' : `, ${leader.name} leads`
   const skipped = all('skipped').length === 0 ? '' : `; not compared: ${all('skipped').join(', ')}`
+  const findings = all('findings')
+  const isComplete = !results.some(({ omitsZnodes }) => omitsZnodes)
+  const servers = numbered(serving.length, 'server')
+  const verdict = isComplete
+    ? `${servers} in agreement`
+    : `inconclusive: only some znodes of ${servers} were compared`
   return {
-    findings: all('findings'),
-    summary: `${numbered(serving.length, 'server')} in agreement${led}; ${all('done').join(', ')}${skipped}`,
+    findings,
+    isComplete,
+    summary: `${findings.length > 0 ? numbered(findings.length, 'finding') : verdict}${led}; ${all('done').join(', ')}${skipped}`,
   }
 }
 
@@ -206,7 +219,11 @@ async function compareMembers(
 const stateOf = (stat: ZnodeSighting): string =>
   typeof stat === 'string'
     ? stat
-    : `version ${stat.version} by ${formatHex(stat.mzxid)}, ACL version ${stat.aversion}`
+    : `version ${stat.version} by ${formatHex(stat.mzxid)}, data ${stat.data}, ACL ${stat.acl} version ${stat.aversion}, owner ${formatHex(stat.ephemeralOwner)}`
+
+/** Each server writes these itself, so they may differ: its list of members, and its counts for quotas. */
+const isOwnRecord = (path: string): boolean =>
+  path === configPath || /^\/zookeeper\/quota\/.*\/zookeeper_stats$/.test(path)
 
 /**
  * Compares znodes breadth first. Writes continue meanwhile, so a difference counts only if it stays the same across two `sync`s.
@@ -216,7 +233,7 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
   // The ephemerals that were seen, with their sessions.
   const owned = new Map<string, bigint>()
   const queue = trees.length === 0 ? [] : ['/']
-  // An ACL hides a znode's Stat, but not its existence. So `hidden` conflicts only with `missing`.
+  // An ACL hides a znode's content, but not its existence. So `hidden` conflicts only with `missing`.
   const compare = (stats: readonly ZnodeSighting[]) =>
     disagreement(
       trees.flatMap(({ name }, at) =>
@@ -227,7 +244,7 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
     await Promise.all(trees.map((tree) => tree.sync()))
     return compare(await Promise.all(trees.map((tree) => tree.stat(path))))
   }
-  let [count, unlisted, isCut] = [0, 0, false]
+  let [count, hidden, unlisted, isCut] = [0, 0, 0, false]
   for (; count < Math.min(queue.length, reads) && findings.length < maxFindings; count++) {
     const path = queue[count]!
     const read = await Promise.all(trees.map((tree) => tree.read(path)))
@@ -238,23 +255,35 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
     for (const { stat } of read)
       if (typeof stat !== 'string' && stat.ephemeralOwner !== 0n) owned.set(path, stat.ephemeralOwner)
     const lists = read.flatMap(({ children }) => (children === undefined ? [] : [new Set(children)]))
-    if (lists.length < read.length) unlisted++
+    if (read.some(({ stat }) => stat === 'hidden')) hidden++
+    else if (lists.length < read.length) unlisted++
     for (const name of new Set(read.flatMap(({ children = [] }) => children))) {
       const child = `${path === '/' ? '' : path}/${name}`
       // A child that some server lacks is read next.
       if (!lists.every((list) => list.has(name))) queue.splice(count + 1, 0, child)
-      else if (child === '/zookeeper') continue
+      else if (isOwnRecord(child)) continue
       else if (queue.length < reads) queue.push(child)
       else isCut = true
     }
   }
   const skipped = [
     ...(isCut || count < queue.length ? ['the other znodes (--reads)'] : []),
+    ...(hidden > 0
+      ? [
+          `${numbered(hidden, 'znode')} with an ACL that forbids reading, and all below (pass the data directories)`,
+        ]
+      : []),
     ...(unlisted > 0
-      ? [`the contents of ${numbered(unlisted, 'znode')} (an ACL, or too many children)`]
+      ? [`the many children of ${numbered(unlisted, 'znode')} (pass the data directories)`]
       : []),
   ]
-  return { findings, done: [`${numbered(count, 'znode')} compared`], skipped, owned }
+  return {
+    findings,
+    done: [`${numbered(count - hidden, 'znode')} compared`],
+    skipped,
+    omitsZnodes: skipped.length > 0,
+    owned,
+  }
 }
 
 /**

@@ -25,7 +25,7 @@ export const syntax = defineSyntax({
   about: `Reports whether the servers of an ensemble have the same data, which writes were lost, what caused it, and how to repair the ensemble.
 It reads the data directories of the servers, or copies of them, or an archive or directory that contains one for each server. It changes nothing.
 With addresses it queries running servers instead, and prints a line for each finding.
-Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, for example because a member is missing.`,
+Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, for example because a member is missing, or some znodes weren't compared.`,
   positional: {
     min: 1,
     max: Infinity,
@@ -82,7 +82,7 @@ async function ofRunning(positional: readonly string[], flags: Flags, output: Ou
   const found = await askEnsemble(addresses, flags.reads)
   const lines = found.findings.length > 0 ? found.findings : [found.summary]
   output.write(flags.json ? asJson(found) : lines.map((line) => `${printable(line)}\n`).join(''))
-  return found.findings.length > 0 ? 1 : 0
+  return found.findings.length > 0 ? 1 : found.isComplete ? 0 : 3
 }
 
 async function ofFiles(positional: readonly string[], flags: Flags, output: Output): Promise<number> {

@@ -1,12 +1,13 @@
 /** Reads the tree of one running server, in a session of its own, one request at a time. */
+import { createHash } from 'node:crypto'
 import { ErrorCode, type Reply, type Request, type Stat } from '../../../spec/vocabulary/index.js'
 import { openClient } from '../../client/io/client-socket.js'
 import type { Client } from '../../client/recording-client.js'
 import { inTime, withLimit } from '../../conform/suite/with-limit.js'
 import type { AddressArgument } from '../arguments/address-argument.js'
 
-/** `hidden`: the server refuses to tell, as Apache does from 3.8.4 on where an ACL forbids reading (TREE-72). */
-export type ZnodeSighting = Stat | 'missing' | 'hidden'
+/** A znode with checksums of its data and its ACL, or `hidden` if an ACL forbids reading it. */
+export type ZnodeSighting = (Stat & { readonly data: string; readonly acl: string }) | 'missing' | 'hidden'
 
 export interface Address extends AddressArgument {
   /** As it was given. */
@@ -17,6 +18,9 @@ export interface Address extends AddressArgument {
 const timeout = 10_000
 /** Children above which a znode is not listed: that would keep its server busy. */
 const maxChildren = 20_000
+
+const checksum = (content: Uint8Array | string): string =>
+  createHash('sha256').update(content).digest('hex').slice(0, 12)
 
 export class RunningTree {
   private constructor(
@@ -40,9 +44,11 @@ export class RunningTree {
   }
 
   async stat(path: string): Promise<ZnodeSighting> {
-    const { err, result } = await this.ask({ op: 'exists', path, watch: false })
-    if (result?.op === 'exists') return result.stat
-    return err === ErrorCode.NoNode ? 'missing' : 'hidden'
+    const { err, result } = await this.ask({ op: 'getData', path, watch: false })
+    if (result?.op !== 'getData') return err === ErrorCode.NoNode ? 'missing' : 'hidden'
+    const { err: aclErr, result: granted } = await this.ask({ op: 'getACL', path })
+    if (granted?.op !== 'getACL') return aclErr === ErrorCode.NoNode ? 'missing' : 'hidden'
+    return { ...result.stat, data: checksum(result.data ?? ''), acl: checksum(JSON.stringify(granted.acl)) }
   }
 
   /** `children` is undefined if an ACL hides them, or if they are too many. */
