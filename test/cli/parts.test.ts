@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises'
 import test from 'ava'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { main as merge } from '../../src/cli/merge/merge-verb.js'
+import { PartRecord } from '../../src/cli/part/part-record.js'
 import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { InputError } from '../../src/check/model/input-error.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
@@ -159,6 +160,28 @@ onPosix(test)(
     ])
   },
 )
+
+test('a report of an earlier run doesn’t stand in for a part that never ran', async (t) => {
+  const folder = temporaryFolder(t)
+  const begin = (number: number) =>
+    new PartRecord(
+      { shard: { number, of: 3 }, folder },
+      { verb: 'simulate', flags: {}, files: {} },
+      0,
+      'seeds',
+    )
+  const missing = async () =>
+    (JSON.parse((await run(merge as Verb, folder, '--json')).text) as MergedReport).missing
+  begin(1).end()
+  begin(2)
+  // Parts that are missing or unfinished can run again within a run.
+  for (const number of [2, 3]) begin(number).end()
+  t.deepEqual(await missing(), [])
+  begin(2).end()
+  t.deepEqual(await missing(), [1, 3])
+  for (const number of [1, 3]) begin(number).end()
+  t.is((await run(merge as Verb, folder)).code, 0)
+})
 
 test('only damaged reports of parts are in the way', async (t) => {
   const folder = temporaryFolder(t)

@@ -1,7 +1,8 @@
 /** Saves the report of a shard (a "part") periodically for `zoospec merge`, so that its findings survive if the process is killed. */
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
+  isNamedLikePart,
   partFileName,
   partFormat,
   type PartFinding,
@@ -29,6 +30,30 @@ export function sharedRun(
   return { verb, flags: { ...Object.fromEntries(own.sort(([a], [b]) => (a < b ? -1 : 1))), ...more }, files }
 }
 
+/**
+ * A part that has already finished in its directory begins a new run. It renames the reports there, so that `zoospec merge` can't
+ * count one of them for a part that is missing this time. A part that is running meanwhile writes its report again.
+ */
+function retireEarlierRun({ folder, shard }: Part, run: SharedRun): void {
+  if (!hasFinished(join(folder, partFileName({ run, part: shard })))) return
+  for (const name of readdirSync(folder).filter(isNamedLikePart))
+    try {
+      renameSync(join(folder, name), join(folder, `${name}.earlier`))
+    } catch (error) {
+      // Another part that starts at the same time does the same.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+    }
+}
+
+function hasFinished(file: string): boolean {
+  try {
+    return (JSON.parse(readFileSync(file, 'utf8')) as PartReport).state === 'done'
+  } catch {
+    // A part whose report is missing or damaged runs again for the same run.
+    return false
+  }
+}
+
 type PartCoverage = Pick<PartResults, 'reached' | 'reachable' | 'schedules' | 'walked'>
 
 export class PartRecord {
@@ -44,6 +69,7 @@ export class PartRecord {
     private readonly planned: number,
     private readonly pieces: string,
   ) {
+    retireEarlierRun(part, run)
     this.save('begun')
   }
 
