@@ -5,7 +5,7 @@ import { allStates, allTransitions, chartOf } from '../dist/src/diagram/chart.js
 import { diagramName } from '../dist/src/diagram/draw.js'
 import { machines } from '../dist/src/diagram/machines.js'
 import { posterFileOf } from '../dist/src/diagram/poster/posters.js'
-import { escape } from '../dist/src/diagram/svg.js'
+import { escapeMarkup } from '../dist/src/base/text/escape-markup.js'
 import { legibleWidth } from '../dist/src/site/inline-diagram.js'
 import { runnables } from '../dist/src/site/run/runnables.js'
 
@@ -105,7 +105,7 @@ function statesTable({ root }) {
       ...(states.some(({ initial }) => initial === path) ? ['initial'] : []),
       ...(kind === 'final' || kind === 'parallel' ? [kind] : []),
     ]
-    return [codeList([path]) + notes.map((note) => ` (${note})`).join(''), escape(description)]
+    return [codeList([path]) + notes.map((note) => ` (${note})`).join(''), escapeMarkup(description)]
   })
   return `## States\n\n${rows.length === 0 ? 'All state is in the context.' : table(['state', 'meaning'], rows)}`
 }

@@ -7,7 +7,6 @@ import { runCommand } from './run-command.js'
 import { exitWhenUnread } from './terminal/closed-pipe.js'
 import { allowExit, forbidExit } from './terminal/early-exit.js'
 import { UsageError } from './usage.js'
-import { EncodingError } from '../base/text/decode-text.js'
 
 process.stdout.on('error', exitWhenUnread)
 process.stderr.on('error', exitWhenUnread)
@@ -21,7 +20,6 @@ function shortened(help: string): string {
 /** Errors whose message is enough: unusable files, and system errors, which name their file or address. */
 const isAboutInput = (error: unknown): error is Error =>
   error instanceof InputError ||
-  error instanceof EncodingError ||
   error instanceof CompileError ||
   (error instanceof Error && 'syscall' in error)
 

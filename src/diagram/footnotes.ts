@@ -1,6 +1,7 @@
 /** Marks the steps of a finished drawing that are zoospec's own, and explains each below it. The layout doesn't change. */
 import { formatMark, isOurs, type Marks } from '../base/rules/apache-marks.js'
-import { escape, num } from './svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
+import { num } from './svg.js'
 import { lineHeight, wrapText } from './text-width.js'
 
 const margin = 14
@@ -54,7 +55,8 @@ function appendTexts(svg: string, texts: readonly string[]): string {
   const groups = texts.map((text) => {
     y += gap
     const lines = wrapText(text, 'meaning', Number(width) - 2 * margin).map(
-      (line) => `<text class="footnote" x="${margin}" y="${num((y += lineHeight))}">${escape(line)}</text>`,
+      (line) =>
+        `<text class="footnote" x="${margin}" y="${num((y += lineHeight))}">${escapeMarkup(line)}</text>`,
     )
     return `<g class="footnotes">${lines.join('')}</g>\n`
   })

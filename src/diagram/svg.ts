@@ -1,4 +1,5 @@
 /** Writes a drawing as SVG: dark on light, with text as text, and without scripts or external resources. */
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { citing, citingAll } from './cited-clauses.js'
 import type { Drawing, PlacedArrow, PlacedState, Point } from './layout.js'
 import { fontSize, lineHeight, spanGap, textWidth, type Line } from './text-width.js'
@@ -43,7 +44,7 @@ export function svgOf(drawing: Drawing, title: string, signs?: Signs): string {
     Object.entries(signs ?? {}).find(([, sign]) => text.startsWith(sign))?.[0] ?? ''
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
-    `<title>${escape(title)}</title>`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<style>${stylesheet}${signs === undefined ? '' : `\n${markStyles}`}</style>`,
     '<defs><marker id="head" viewBox="0 0 8 8" refX="7.4" refY="4" markerWidth="8" markerHeight="8" orient="auto-start-reverse">' +
       '<path class="head" d="M0 .6 8 4 0 7.4z"/></marker></defs>',
@@ -87,8 +88,8 @@ function stateSvg(state: PlacedState, mark: MarkOf): string {
   const titleY = hasLines || isFrame ? y + 20 : y + height / 2 + 5
   parts.push(
     isFrame
-      ? `<text class="title" x="${num(x + 14)}" y="${num(titleY)}">${escape(title)}</text>`
-      : `<text class="title" text-anchor="middle" x="${num(x + width / 2)}" y="${num(titleY)}">${escape(title)}</text>`,
+      ? `<text class="title" x="${num(x + 14)}" y="${num(titleY)}">${escapeMarkup(title)}</text>`
+      : `<text class="title" text-anchor="middle" x="${num(x + width / 2)}" y="${num(titleY)}">${escapeMarkup(title)}</text>`,
   )
   if (hasLines) {
     const top = y + 30
@@ -132,7 +133,7 @@ function lineSvg(line: Line, x: number, y: number, mark: MarkOf): string {
   const spans = line.map(({ text, style }, at) => {
     const gap = at === 0 ? '' : ` dx="${spanGap}"`
     const cites = style === 'rule' ? citing([text]) : ''
-    return `<tspan class="${style}${markClass(mark(text))}"${gap}${cites}>${escape(text.replace(/^\u00a0+/, ''))}</tspan>`
+    return `<tspan class="${style}${markClass(mark(text))}"${gap}${cites}>${escapeMarkup(text.replace(/^\u00a0+/, ''))}</tspan>`
   })
   return `<text x="${num(x + indent)}" y="${num(y)}">${spans.join('')}</text>`
 }
@@ -169,9 +170,4 @@ function toward(from: Point, to: Point, length: number): Point {
 /** A coordinate with one decimal. */
 export function num(value: number): string {
   return String(Math.round(value * 10) / 10)
-}
-
-/** Text escaped for XML. */
-export function escape(text: string): string {
-  return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;').replace(/"/g, '&quot;')
 }

@@ -1,6 +1,6 @@
 /** The static site generator: a pure function from the repository's files to the site's. `tools/build/write-site.ts` does the I/O. */
 import { overviewFile } from '../diagram/overview/overviews.js'
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { collectMarks } from '../base/rules/apache-marks.js'
 import { formatLabel } from '../base/rules/rule-clauses.js'
 import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
@@ -139,7 +139,7 @@ function specPage(
     href: (address) => siteLink(address, source, links),
     linkOfPath: (path) => siteLink(path, '.', links),
     image(address, text) {
-      if (/\.(png|gif)$/.test(address)) return `<img src="${address}" alt="${escape(text)}">`
+      if (/\.(png|gif)$/.test(address)) return `<img src="${address}" alt="${escapeMarkup(text)}">`
       const file = siteLink(address, source, links)?.replace('source.html#', '')
       if (file === undefined) throw new Error(`${source}: there is no picture ${address}`)
       return savableDrawing(sources.read, file, text)
@@ -271,7 +271,9 @@ function ruleNotes(
     const found = places[kind]
     const why = without.find((each) => each.kind === kind)?.because
     if (found.length === 0)
-      return why === undefined ? [] : [[kinds[kind][0], `<span class="none">none: ${escape(why)}</span>`]]
+      return why === undefined
+        ? []
+        : [[kinds[kind][0], `<span class="none">none: ${escapeMarkup(why)}</span>`]]
     return [
       [
         kinds[kind][found.length === 1 ? 0 : 1],
@@ -284,7 +286,7 @@ function ruleNotes(
     .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
   const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
   const files = Object.fromEntries([{ id }, ...clauses].map((each) => [each.id, simplest.get(each.id)]))
-  const drawings = simplest.has(id) ? ` data-drawings="${escape(JSON.stringify(files))}"` : ''
+  const drawings = simplest.has(id) ? ` data-drawings="${escapeMarkup(JSON.stringify(files))}"` : ''
   const labels = `<p class="levels">${linkClasses(clauses.map(formatLabel).join(' · '))}</p>`
   return `${labels}<details class="carried"${taken}${drawings}><summary>${counted.join(', ') || 'only in prose'}</summary>
 <dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
@@ -298,4 +300,4 @@ const linksOf = ({ path }: Place): string => {
 }
 
 const placeLink = ({ path, line }: Place): string =>
-  `<a class="place" href="${sourceLink(path, line)}">${escape(path.replace(/^(spec|src|test)\//, ''))}:${line}</a>`
+  `<a class="place" href="${sourceLink(path, line)}">${escapeMarkup(path.replace(/^(spec|src|test)\//, ''))}:${line}</a>`

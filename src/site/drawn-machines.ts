@@ -6,7 +6,7 @@ import { mermaidOf } from '../diagram/mermaid.js'
 import { overviewFile } from '../diagram/overview/overviews.js'
 import { posterFileOf, posters } from '../diagram/poster/posters.js'
 import { diagramName } from '../diagram/draw.js'
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { drawnInText } from './inline-diagram.js'
 import { runnables } from './run/runnables.js'
 
@@ -58,7 +58,7 @@ export const fold = (summary: string, content: string, isOpen = false): string =
   `<details class="fold"${isOpen ? ' open' : ''}><summary>${summary}</summary>\n\n${content}\n\n</details>`
 
 export const foldPoster = (title: string, content: string): string =>
-  fold(`Full diagram: ${escape(title)}`, content)
+  fold(`Full diagram: ${escapeMarkup(title)}`, content)
 
 /** Each machine as Mermaid and as xstate's JSON, by its address on the site. */
 export const machineFiles = (): readonly (readonly [address: string, text: string])[] =>
@@ -79,7 +79,7 @@ export function savableDrawing(read: (path: string) => string, path: string, nam
       (each.layer === 'spec' && posterFileOf(each.machine.id) === file),
   )
   const link = (address: string, format: string) =>
-    `<a href="${address}" download aria-label="${escape(`${name}, ${format}`)}">${escape(format)}</a>`
+    `<a href="${address}" download aria-label="${escapeMarkup(`${name}, ${format}`)}">${escapeMarkup(format)}</a>`
   const formats = shown.flatMap((each) => {
     const which = shown.length > 1 ? ` (${each.machine.id})` : ''
     const address = `machines/${diagramName(each)}`
@@ -87,7 +87,7 @@ export function savableDrawing(read: (path: string) => string, path: string, nam
   })
   const poster = posterName(file)
   const run = runnables.has(poster)
-    ? `<a class="run-link" href="run.html#poster=${poster}" aria-label="${escape(`Run: ${name}`)}">Run</a> `
+    ? `<a class="run-link" href="run.html#poster=${poster}" aria-label="${escapeMarkup(`Run: ${name}`)}">Run</a> `
     : ''
   const narrow = file === overviewFile(poster) ? [path.replace(file, overviewFile(poster, 'narrow'))] : []
   return drawnInText(

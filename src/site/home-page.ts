@@ -1,5 +1,5 @@
 /** Renders the landing page for `build-site.ts`: an introduction, an entry link ("door") for each audience, the animations, and the contents. */
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { mainSubsystems } from './drawn-machines.js'
 import type { PageContent } from './page-frame.js'
@@ -45,7 +45,7 @@ const uses: readonly Card[] = [
 ]
 
 const cards = (all: readonly Card[]): string =>
-  `<div class="cards">${all.map(([title, address, about]) => `<a href="${address}"><b>${escape(title)}</b> ${escape(about)}</a>`).join('\n')}</div>`
+  `<div class="cards">${all.map(([title, address, about]) => `<a href="${address}"><b>${escapeMarkup(title)}</b> ${escapeMarkup(about)}</a>`).join('\n')}</div>`
 
 /** @param abstracts a description of each page of rules @param diagrams the machines with drawings @param poster the server's, as HTML */
 export function homePage(

@@ -1,5 +1,5 @@
 /** Embeds the drawing of a machine, so that the site's style sheet colours it and marks a rule's transitions. */
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 
 /** The smallest size at which text is shown, in pixels. */
 const smallestText = 11
@@ -40,5 +40,5 @@ export function drawnInText(
   const inner = shapes
     .map((svg, at) => inlineDiagram(svg, file.replaceAll(/\W/g, '-') + (at === 0 ? '' : `-${at}`)))
     .join('')
-  return `<span class="drawn" id="${anchor}"><span class="about">${button}<span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
+  return `<span class="drawn" id="${anchor}"><span class="about">${button}<span class="name">${escapeMarkup(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
 }

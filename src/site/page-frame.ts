@@ -1,5 +1,5 @@
 /** The frame of every page: header, navigation and search. */
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { slug } from './render-markdown.js'
 import { sidebar } from './sidebar.js'
 
@@ -30,18 +30,18 @@ export function pageFrame(
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escape(title)} · zoospec</title>
+<title>${escapeMarkup(title)} · zoospec</title>
 <link rel="stylesheet" href="site.css">${aside === undefined ? '' : `\n<link rel="stylesheet" href="beside.css" media="screen and (min-width: ${aside.width + narrowestText}px)">`}
 <link rel="icon" href="icon.svg" type="image/svg+xml">
-<meta name="description" content="${escape(about)}">
-<meta property="og:title" content="${escape(title)}">
-<meta property="og:description" content="${escape(about)}">
+<meta name="description" content="${escapeMarkup(about)}">
+<meta property="og:title" content="${escapeMarkup(title)}">
+<meta property="og:description" content="${escapeMarkup(about)}">
 <meta property="og:type" content="website">
-<meta property="og:image" content="${escape(`${address ?? ''}preview.png`)}">
+<meta property="og:image" content="${escapeMarkup(`${address ?? ''}preview.png`)}">
 <meta name="twitter:card" content="summary_large_image">${
     address === undefined
       ? ''
-      : `\n<link rel="canonical" href="${escape(address + (name === 'index.html' ? '' : name))}">`
+      : `\n<link rel="canonical" href="${escapeMarkup(address + (name === 'index.html' ? '' : name))}">`
   }
 ${['pages.js', ...scripts].map((script) => `<script type="module" src="${script}"></script>`).join('\n')}
 </head>
@@ -67,16 +67,16 @@ ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" t
 
 /** A page that sends the reader on to a section of another one. */
 export function forwardingPage(address: string, section: string): string {
-  const target = escape(`${address}#${slug(section)}`)
+  const target = escapeMarkup(`${address}#${slug(section)}`)
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<title>${escape(section)} · zoospec</title>
-<link rel="canonical" href="${escape(address)}">
+<title>${escapeMarkup(section)} · zoospec</title>
+<link rel="canonical" href="${escapeMarkup(address)}">
 <meta http-equiv="refresh" content="0; url=${target}">
 </head>
-<body><a href="${target}">${escape(section)}</a></body>
+<body><a href="${target}">${escapeMarkup(section)}</a></body>
 </html>
 `
 }

@@ -1,6 +1,6 @@
 /** Renders a page of Markdown as HTML. Each rule and each clause has its id as anchor, and each mentioned id links there. */
 import { Marked, type Tokens } from 'marked'
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { classes, ruleOfClause } from '../base/rules/rule-clauses.js'
 import { readSpecPage } from '../base/rules/spec-page.js'
 import { issueAddress, issuePattern } from '../base/rules/apache-issues.js'
@@ -45,7 +45,7 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
       link({ href, tokens }) {
         const to = rendering.href(href)
         if (to === null) throw new Error(`broken link: ${href}`)
-        return `<a href="${escape(to)}">${this.parser.parseInline(tokens)}</a>`
+        return `<a href="${escapeMarkup(to)}">${this.parser.parseInline(tokens)}</a>`
       },
       em({ tokens, text }) {
         const [, prefix = '', name = ''] = /^(Class: )?(\w+)\.$/.exec(text) ?? []
@@ -57,7 +57,7 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
       image: ({ href, text }) => rendering.image(href, text),
       table(table) {
         const isProse = table.header.length > 2 && table.rows.flat().some(isLong)
-        const labels = table.header.map(({ text }) => ` data-column="${escape(plainText(text))}"`)
+        const labels = table.header.map(({ text }) => ` data-column="${escapeMarkup(plainText(text))}"`)
         const inner = ({ tokens }: Tokens.TableCell) => this.parser.parseInline(tokens)
         const cell = (each: Tokens.TableCell, column: number) =>
           `<td${isProse ? labels[column]! : ''}${isProse && isLong(each) ? ' class="long"' : ''}>${inner(each)}</td>`
@@ -65,7 +65,7 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
         const body = table.rows.map((row) => `<tr${anchorOf(row)}>${row.map(cell).join('')}</tr>`).join('\n')
         return `<div class="table${isProse ? ' prose' : ''}" tabindex="0"><table><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>\n`
       },
-      code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
+      code: ({ text }) => `<pre tabindex="0"><code>${escapeMarkup(text)}</code></pre>\n`,
     },
   })
   const render = (text: string) => marked.parser(marked.lexer(text))
@@ -101,7 +101,7 @@ const filePath = /(?<![\w/.-])(?:docs|spec|src|test|tools)\/[\w/.-]+\.[a-z]+(?:#
 function ruleSection(id: string, html: string, { belowRule, linkOfPath }: Rendering): string {
   const linked = replaceInText(formatNotes(html) + belowRule(id), filePath, (path) => {
     const to = linkOfPath(path)
-    return to === null ? path : `<a href="${escape(to)}">${path}</a>`
+    return to === null ? path : `<a href="${escapeMarkup(to)}">${path}</a>`
   })
   return `<section class="rule" id="${id}"><a class="id" href="#${id}">${id}</a>\n${linked}</section>\n`
 }

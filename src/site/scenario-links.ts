@@ -1,5 +1,5 @@
 /** Builds the links that open the spec's scenario files as an animation ("film") or a sequence diagram ("message flow"), for `build-site.ts`. */
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 
 /** Scenarios that have servers or clients with messages. */
@@ -37,7 +37,7 @@ export function scenarioSection(subsystem: string, { rules }: SpecIndex, { read 
     const name = openedName(path)
       .replace(/^scenario\.[a-z]+\.|\.txt$/g, '')
       .replaceAll('-', ' ')
-    return `<li><b>${escape(name)}</b> ${scenarioLinks(path)}<br>${escape(aboutOf(read(path)))}</li>`
+    return `<li><b>${escapeMarkup(name)}</b> ${scenarioLinks(path)}<br>${escapeMarkup(aboutOf(read(path)))}</li>`
   })
   return `<h2 id="scenarios-to-watch">Scenarios to watch</h2>\n<ul class="scenarios">${items.join('\n')}</ul>\n`
 }

@@ -1,7 +1,7 @@
 /** Lays a page out as one printable sheet: each section is a box, links to clauses are abbreviated, and our repairs get footnotes. */
 import { explainMark, formatMark, isOurs, type Marks } from '../base/rules/apache-marks.js'
 import { ruleOfClause } from '../base/rules/rule-clauses.js'
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 
 const clauseLink = /<a class="id" href="([^"]*)"[^>]*>([^<]+)<\/a>/g
 
@@ -16,8 +16,8 @@ export function layOutSheet(html: string, marks: Marks): string {
     const name = id.replace(/(?<=^.)[A-Z]*-/, '')
     if (mark === undefined) return `<a class="clause-link" href="${href}" title="${id}">${name}</a>`
     if (isOurs(mark) && !footnotes.has(ruleOfClause(id)))
-      footnotes.set(ruleOfClause(id), `<b>†${name}</b> ${escape(mark.apache || explainMark(mark))}`)
-    const title = escape(`${id}: ${formatMark(mark)}`)
+      footnotes.set(ruleOfClause(id), `<b>†${name}</b> ${escapeMarkup(mark.apache || explainMark(mark))}`)
+    const title = escapeMarkup(`${id}: ${formatMark(mark)}`)
     return `<a class="clause-link" href="${href}" title="${title}">${name}<b>${isOurs(mark) ? '†' : '‡'}</b></a>`
   })
   const [opening, ...sections] = abbreviated.split(/(?=<h2 )/)

@@ -1,5 +1,5 @@
 /** The sidebar: the site's pages in groups, by what a reader wants to do. */
-import { escape } from '../diagram/svg.js'
+import { escapeMarkup } from '../base/text/escape-markup.js'
 import { mainSubsystems } from './drawn-machines.js'
 import { programPages, recipes, sitePages } from './site-pages.js'
 
@@ -114,7 +114,7 @@ const titles = new Map<string, string>([
  */
 export function sidebar(current: string, outline: string): string {
   const link = (name: string) =>
-    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escape(titles.get(name)!)}</a>${name === current ? outline : ''}`
+    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escapeMarkup(titles.get(name)!)}</a>${name === current ? outline : ''}`
   const group = ({ title, pages, isAlwaysOpen }: Group) => {
     const names = pages.map((page) => `${page}.html`)
     const isOpen = isAlwaysOpen ?? names.includes(current)

@@ -11,7 +11,7 @@ import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { machines } from '../../src/diagram/machines.js'
 import { transitionId } from '../../src/diagram/poster/poster-marks.js'
 import { posterSources } from '../../src/diagram/poster/posters.js'
-import { escape } from '../../src/diagram/svg.js'
+import { escapeMarkup } from '../../src/base/text/escape-markup.js'
 import { findSimplestDrawings } from '../../src/site/simplest-drawings.js'
 
 const names = readdirSync('docs/diagrams').filter((name) => name.endsWith('.svg'))
@@ -63,7 +63,7 @@ test('a drawn step has a dagger and a footnote exactly if it is zoospec’s own'
       t.is(step.includes('†'), ours.length > 0, `${name}: ${step}`)
       for (const id of ours)
         t.true(
-          footnotes.includes(id) && footnotes.includes(escape(explainMark(marks[id]!))),
+          footnotes.includes(id) && footnotes.includes(escapeMarkup(explainMark(marks[id]!))),
           `${name}: ${id}`,
         )
     }

@@ -95,7 +95,7 @@ test('read-only folders of an archive can be read and deleted', (t) => {
 })
 
 /** A zip without compression. @param system 0 for MS-DOS, 3 for Unix */
-function zipOf(files: readonly (readonly [string, Buffer])[], system: number): Buffer {
+function zipOf(files: readonly (readonly [string, Buffer])[]): Buffer {
   const numbers = (size: 2 | 4, ...values: number[]) =>
     Buffer.from((size === 2 ? Uint16Array.from(values) : Uint32Array.from(values)).buffer)
   let [entries, directory] = [Buffer.alloc(0), Buffer.alloc(0)]
@@ -107,14 +107,7 @@ function zipOf(files: readonly (readonly [string, Buffer])[], system: number): B
       numbers(2, name.length, 0),
     ])
     const place = Buffer.concat([numbers(2, 0, 0, 0), numbers(4, 0, entries.length)])
-    directory = Buffer.concat([
-      directory,
-      numbers(4, 0x201_4b50),
-      numbers(2, 256 * system + 10),
-      about,
-      place,
-      name,
-    ])
+    directory = Buffer.concat([directory, numbers(4, 0x201_4b50), numbers(2, 10), about, place, name])
     entries = Buffer.concat([entries, numbers(4, 0x403_4b50), about, name, data])
   }
   const end = [
@@ -131,13 +124,11 @@ async function unpacksBackslashes(t: ExecutionContext): Promise<void> {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(join(folder, name)).isFile())
     .map((name) => [name.replaceAll('/', '\\'), readFileSync(join(folder, name))] as const)
-  for (const system of [0, 3]) {
-    writeFileSync(join(folder, 'all.zip'), zipOf(files, system))
-    await isHealthy(t, join(folder, 'all.zip'))
-  }
+  writeFileSync(join(folder, 'all.zip'), zipOf(files))
+  await isHealthy(t, join(folder, 'all.zip'))
 }
 
-const backslashes = 'a zip may have backslashes in its paths'
+const backslashes = 'a zip from Windows may have backslashes in its paths'
 if (spawnSync('unzip', ['-v']).status === 0) test(backslashes, unpacksBackslashes)
 else skipMissing(backslashes, 'unzip')
 

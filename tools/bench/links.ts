@@ -2,6 +2,7 @@
  * An artificial network with all features of the checker's networks: connections that are opened, closed, cut and lost by
  * crashes, a lane beside them, and a world with counters. For benchmarks and tests of the checker; it specifies nothing.
  */
+import { permutations } from '../../src/base/collections/permutations.js'
 import type { Network, Step, WorldStep } from '../../src/check/model/network.js'
 
 /** The bounds. */
@@ -213,13 +214,6 @@ function cut(a: number, b: number, world: LinksWorld): WorldStep<LinksEvent, Lin
 
 function pairs(all: readonly number[]): (readonly [number, number])[] {
   return all.flatMap((a) => all.filter((b) => b > a).map((b) => [a, b] as const))
-}
-
-function permutations(all: readonly number[]): number[][] {
-  if (all.length === 0) return [[]]
-  return all.flatMap((first) =>
-    permutations(all.filter((other) => other !== first)).map((rest) => [first, ...rest]),
-  )
 }
 
 function moved(flags: readonly boolean[], to: readonly number[]): boolean[] {

@@ -13,7 +13,7 @@ import { commonJs } from './common-js.js'
 const built = join(root, 'dist/src')
 const out = dirname(bundle)
 /** Packages that every server loads. The others are found at run time, if they are installed. */
-const alwaysUsed = ['pino', 'xstate']
+const alwaysUsed = ['pino', 'xstate', 'picocolors', '@exodus/bytes/encoding-lite.js']
 
 const pathFrom = (folder: string, file: string): string => {
   const path = relative(folder, file).replaceAll('\\', '/')

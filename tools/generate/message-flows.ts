@@ -26,7 +26,7 @@ function drawFolder(scenarios: string): ReturnType<typeof drawFlows> {
   const folder = join(findRoot(), scenarios)
   const files = readdirSync(folder).filter((name) => name.endsWith('.txt'))
   return files.sort().flatMap((file) => {
-    const outcome = playEnsemble(parseScenario(decodeText(readFileSync(join(folder, file)), file)), file)
+    const outcome = playEnsemble(parseScenario(decodeText(readFileSync(join(folder, file)))), file)
     return picturesIn(outcome).flatMap((picture) => {
       const sequence = flowOf(outcome, picture)
       const title = picture.replaceAll('-', ' ')

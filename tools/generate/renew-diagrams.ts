@@ -7,7 +7,7 @@ import { decodeText } from '../../src/base/text/decode-text.js'
 const docs = 'docs'
 const readPage = (path: string): string | undefined => {
   const page = join(docs, path)
-  return existsSync(page) ? decodeText(readFileSync(page), path) : undefined
+  return existsSync(page) ? decodeText(readFileSync(page)) : undefined
 }
 mkdirSync(join(docs, 'diagrams'), { recursive: true })
 const names = readdirSync(join(docs, 'diagrams'))

@@ -1,14 +1,14 @@
 /** The implementer's checklist: every clause in full, under its page and section. It is Markdown within HTML, for the site only. */
 import { posix } from 'node:path'
 import type { Clause } from '../../src/base/rules/rule-clauses.js'
-import { escape } from '../../src/diagram/svg.js'
+import { escapeMarkup } from '../../src/base/text/escape-markup.js'
 import { linkClasses, plainText, slug } from '../../src/site/render-markdown.js'
 import { type SitePage, sitePages } from '../../src/site/site-pages.js'
 import type { Rule } from './rule-forms.js'
 
 export function formatChecklist(rules: readonly Rule[]): string {
   const pages = [...new Set(rules.map(({ prose }) => sitePages.find(({ source }) => source === prose)!))]
-  const links = pages.map((page) => `<a href="#${anchorOf(page)}">${escape(page.title)}</a>`)
+  const links = pages.map((page) => `<a href="#${anchorOf(page)}">${escapeMarkup(page.title)}</a>`)
   return blocks(
     '<article class="checklist">',
     `<nav aria-label="Parts of the checklist">${links.join(' ')}</nav>`,
@@ -25,14 +25,14 @@ function formatPage(page: SitePage, all: readonly Rule[]): string {
   const leadIns = new Map(rules.map(({ section }) => [section.heading, section.leadIn]))
   const sections = [...leadIns].map(([heading, leadIn]) =>
     blocks(
-      `<section><h4><a href="${page.name}#${slug(heading)}">${escape(plainText(heading))}</a></h4>`,
+      `<section><h4><a href="${page.name}#${slug(heading)}">${escapeMarkup(plainText(heading))}</a></h4>`,
       leadIn.replace(/^\*Class: \w+\.\*$/m, ''),
       ...rules.filter(({ section }) => section.heading === heading).map(formatRule),
       '</section>',
     ),
   )
   return blocks(
-    `<section><h3 id="${anchorOf(page)}">${escape(page.title)}</h3>`,
+    `<section><h3 id="${anchorOf(page)}">${escapeMarkup(page.title)}</h3>`,
     moveLinks(blocks(...sections), page.source),
     '</section>',
   )

@@ -18,6 +18,6 @@ export function readCheckout(checkout: string): SourceFile[] {
           .split(sep)
           .join('/'),
       }))
-      .map(({ file, path }) => ({ path, text: decodeText(readFileSync(file), path) })),
+      .map(({ file, path }) => ({ path, text: decodeText(readFileSync(file)) })),
   )
 }

@@ -47,7 +47,7 @@ export function readRules(root: string): ReadonlyMap<string, Rule> {
 
 /** The text of a page. @param path from the project's root */
 export const specPage = (path: string, root = findRoot()): string =>
-  decodeText(readFileSync(join(root, path)), path)
+  decodeText(readFileSync(join(root, path)))
 
 /** The project's root: the first folder above this file, built or not, that has the spec. */
 export function findRoot(): string {

@@ -68,11 +68,7 @@ function classAt(page: readonly string[], line: number): string | undefined {
   return [...`${sections[0]!}\n${sections.at(-1)!}`.matchAll(/^\*Class: (\w+)\.\*$/gm)].at(-1)?.[1]
 }
 
-const plainLines = (text: string): readonly string[] =>
-  text
-    .replace(/^\uFEFF/, '')
-    .split('\n')
-    .map((line) => line.trimEnd())
+const plainLines = (text: string): readonly string[] => text.split('\n').map((line) => line.trimEnd())
 
 /** Joins the lines of each paragraph and list item; tables, notes and code blocks don't change. */
 function unwrapped(lines: readonly string[]): string {

@@ -1,4 +1,5 @@
 /** Reads JAAS files, in which Java's clients and servers have their passwords and keys. */
+import { hasInvalidBytes, invalidBytes } from '../text/decode-text.js'
 import { expandProperties, type PropertyOf, UnknownProperty } from './java-text.js'
 
 interface Token {
@@ -98,6 +99,7 @@ export function readLogin(
   for (const module of modules) {
     const { flag, place } = module
     const options = expanded(module, propertyOf)
+    if ([...options].flat().some(hasInvalidBytes)) throw new JaasError(`${place}: ${invalidBytes}`)
     const isKey = module.module === kerberosModule
     if (!isKey && !passwordModules.includes(module.module))
       throw new JaasError(

@@ -1,4 +1,5 @@
 /** Colours with a meaning: new, old, broken, a rule's id. No colours if the output is not a terminal. */
+import picocolors from 'picocolors'
 import { widthOf } from './wrap-lines.js'
 
 type Dye = (text: string) => string
@@ -18,30 +19,13 @@ export interface Paint {
   readonly rule: Dye
 }
 
-const plain: Dye = (text) => text
-const dye =
-  (on: number, off: number): Dye =>
-  (text) =>
-    text === '' ? '' : `\u001b[${on}m${text}\u001b[${off}m`
+function createPaint(hasColors: boolean): Paint {
+  const { bold, dim, red, green, yellow, cyan } = picocolors.createColors(hasColors)
+  return { strong: bold, faint: dim, bad: red, good: green, old: yellow, rule: cyan }
+}
 
 /** Without colours. */
-export const noPaint: Paint = {
-  strong: plain,
-  faint: plain,
-  bad: plain,
-  good: plain,
-  old: plain,
-  rule: plain,
-}
-
-const colours: Paint = {
-  strong: dye(1, 22),
-  faint: dye(2, 22),
-  bad: dye(31, 39),
-  good: dye(32, 39),
-  old: dye(33, 39),
-  rule: dye(36, 39),
-}
+export const noPaint = createPaint(false)
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -53,7 +37,7 @@ export function supportsColor(stream: { readonly isTTY?: boolean }, environment:
 
 /** Colours for a terminal; none for a file or a pipe, or if they are disabled. */
 export const paintFor = (stream: { readonly isTTY?: boolean }, environment: Environment): Paint =>
-  supportsColor(stream, environment) ? colours : noPaint
+  createPaint(supportsColor(stream, environment))
 
 /** The appearance of text: the available width, and the colours. */
 export interface Look {

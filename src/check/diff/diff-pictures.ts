@@ -2,7 +2,8 @@
 import { allStates, type Chart, type ChartState, type ChartTransition } from '../../diagram/chart.js'
 import { mermaidOf } from '../../diagram/mermaid.js'
 import { picturesOf } from '../../diagram/pictures.js'
-import { escape, svgOf } from '../../diagram/svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { svgOf } from '../../diagram/svg.js'
 import { textWidth } from '../../diagram/text-width.js'
 import { isWithin } from '../../diagram/view.js'
 import type { NamedFile } from '../files/named-file.js'
@@ -61,7 +62,7 @@ function partsWithChange(machine: MachineDiff, parts: readonly string[]): readon
 
 const noteSvg = (text: string): string =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="${Math.ceil(textWidth({ text, style: 'title' })) + 24}" height="36" style="background:#fff">` +
-  `<text x="12" y="23" font-family="sans-serif" font-size="14">${escape(text)}</text></svg>\n`
+  `<text x="12" y="23" font-family="sans-serif" font-size="14">${escapeMarkup(text)}</text></svg>\n`
 
 /** A Markdown section for a replaced guard or action: where it is used, and both versions as a `diff` block. */
 function functionText({ kind, name, before, after, uses }: ReplacedFunction): string {

@@ -16,7 +16,6 @@
  *     ----
  *     the values that break it
  */
-import { hintAtLookAlike, normalizeUnquotedSpaces } from '../../base/text/pasted-text.js'
 import {
   parseScenario,
   formatScenario,
@@ -96,9 +95,7 @@ const stateLines = (state: ShownState): readonly string[] =>
 /** Reads a scenario, which has no messages: the replay adds them. Throws an {@link InputError} with the line. */
 export function readScenario(text: string, file: string): Counterexample {
   const wrong = (line: number, message: string): never => {
-    throw new InputError(
-      `${file}: line ${line}: ${message}${hintAtLookAlike(text.split('\n')[line - 1] ?? '')}`,
-    )
+    throw new InputError(`${file}: line ${line}: ${message}`)
   }
   const [header, ...rest] = blocksOf(text, file)
   if (header === undefined) return wrong(1, 'there is no header; it begins with: model NAME')
@@ -155,8 +152,7 @@ export function lineOfStep(text: string, step: number): number {
 
 function blocksOf(text: string, file: string): readonly Block[] {
   try {
-    // The names of files keep their spaces.
-    return parseScenario(text.replaceAll(/^(?!model|variant).*/gm, normalizeUnquotedSpaces)).blocks
+    return parseScenario(text).blocks
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     throw new InputError(`${file}: ${error.message}`, { cause: error })

@@ -89,7 +89,7 @@ export function readCounterexampleFile(file: string): Counterexample {
   if (!existsSync(file)) throw new InputError(`${file}: there is no such file`)
   if (!statSync(file).isFile())
     throw new InputError(`${file} is a folder; name a counterexample's .json or .txt`)
-  const text = decodeText(readFileSync(file), file)
+  const text = decodeText(readFileSync(file))
   const read = isJson(text) ? readJson(text, file) : readScenario(text, file)
   return { ...read, request: locateRequest(read.request, [dirname(file), '.', ownFolder]) }
 }
@@ -98,7 +98,7 @@ const isJson = (text: string): boolean => text.trimStart().startsWith('{')
 
 /** The place of a step in a file, for messages. */
 export function placeOfStep(file: string, step: number): string {
-  const text = decodeText(readFileSync(file), file)
+  const text = decodeText(readFileSync(file))
   return `${file}: ${isJson(text) ? `steps[${step - 1}].action` : `line ${lineOfStep(text, step)}`}`
 }
 

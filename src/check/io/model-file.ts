@@ -70,5 +70,5 @@ export async function loadRecipeMachine({
 export function loadProcedure({ model: file, bounds }: ModelRequest): Space {
   if (!existsSync(file)) throw new InputError(`${file}: no such file`)
   if (!statSync(file).isFile()) throw new InputError(`${file}: expected a file, found a folder`)
-  return procedureSpace(file, decodeText(readFileSync(file), file), bounds)
+  return procedureSpace(file, decodeText(readFileSync(file)), bounds)
 }

@@ -35,9 +35,7 @@ export function readSources(files: readonly string[]): ReadonlyMap<string, strin
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     const name = withSlashes(relative('', path))
     if (sources.has(name)) continue
-    const text = statSync(path, { throwIfNoEntry: false })?.isFile()
-      ? decodeText(readFileSync(path), name)
-      : null
+    const text = statSync(path, { throwIfNoEntry: false })?.isFile() ? decodeText(readFileSync(path)) : null
     sources.set(name, text)
     for (const [, specifier = ''] of text?.matchAll(imports) ?? [])
       waiting.push(sourceOf(resolve(dirname(path), specifier)))

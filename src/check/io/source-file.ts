@@ -24,7 +24,7 @@ export async function importFile(
   const shown = relative('', file).startsWith('..') ? file : path
   checkReadable(file, shown, what)
   try {
-    stripTypes(decodeText(readFileSync(file), shown), shown)
+    stripTypes(decodeText(readFileSync(file)), shown)
   } catch (error) {
     if (error instanceof SourceError) throw new InputError(error.message, { cause: error })
     throw error

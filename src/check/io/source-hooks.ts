@@ -105,7 +105,7 @@ function otherwise(
 function stripped(url: string) {
   if (!/^file:.*\.m?ts$/.test(url.replace(recordingQuery, ''))) return undefined
   const path = fileURLToPath(url)
-  const source = stripTypes(decodeText(readFileSync(path), path), path)
+  const source = stripTypes(decodeText(readFileSync(path)), path)
   return { format: 'module' as const, source, shortCircuit: true }
 }
 

@@ -52,7 +52,7 @@ export async function loadVariant(
 function isOwnRule(rule: string, path: string): boolean {
   const prefix = rule.replace(/\d+[a-z]?$/, '').toUpperCase()
   const hasOwnPrefix = ![...rules().keys()].some((id) => id.startsWith(prefix))
-  return hasOwnPrefix || decodeText(readFileSync(path), path).split(rule).length > 2
+  return hasOwnPrefix || decodeText(readFileSync(path)).split(rule).length > 2
 }
 
 function checkRules(field: string, named: readonly string[], path: string): void {

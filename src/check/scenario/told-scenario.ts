@@ -2,7 +2,6 @@
  * Converts a scenario file to steps with messages, for the site's animations and diagrams. Scenarios of ensembles and elections
  * are run on the spec. A scenario of clients already contains the server's answers.
  */
-import { normalizeUnquotedSpaces } from '../../base/text/pasted-text.js'
 import { parseScenario, type Block, type Scenario } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'
 import type { AnyModel } from '../model/space.js'
@@ -28,7 +27,7 @@ interface BlockDescription {
 
 /** Throws a ScenarioError or an InputError for an invalid file. */
 export function tellScenario(text: string, file: string): ScenarioDescription {
-  const scenario = parseScenario(normalizeUnquotedSpaces(text))
+  const scenario = parseScenario(text)
   if (scenario.blocks.some(({ commands }) => commands.some((command) => clientLine.test(command))))
     return tellClients(scenario)
   if (scenario.blocks[0]?.commands[0]?.startsWith('ensemble ') === true) return tellElection(scenario)

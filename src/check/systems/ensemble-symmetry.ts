@@ -1,4 +1,5 @@
 /** Permutes server ids in the ensemble models' states and packets, for symmetry reduction. `to[p]` is the new index of process p. */
+import { permutations } from '../../base/collections/permutations.js'
 import type { LeaderContext, Learner } from '../../../spec/broadcast/leader-context.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../spec/broadcast/zxid.js'
@@ -12,14 +13,7 @@ import type { Fields } from '../../../spec/notation/added-fields.js'
 /** All renamings of the participants. Observers keep their names. */
 export function permutationsOf(participants: number, all: number): readonly (readonly number[])[] {
   const rest = Array.from({ length: all - participants }, (_, at) => participants + at)
-  return orders(Array.from({ length: participants }, (_, at) => at)).map((order) => [...order, ...rest])
-}
-
-function orders(values: readonly number[]): readonly (readonly number[])[] {
-  if (values.length <= 1) return [values]
-  return values.flatMap((first) =>
-    orders(values.filter((value) => value !== first)).map((order) => [first, ...order]),
-  )
+  return permutations(Array.from({ length: participants }, (_, at) => at)).map((order) => [...order, ...rest])
 }
 
 type SidRenaming = (sid: Sid) => Sid

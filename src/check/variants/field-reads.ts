@@ -1,12 +1,16 @@
 /** Searches JavaScript for reads of a field, by its tokens. It knows no types, so a field of any object counts. */
+import { tokenizer, tokTypes } from 'acorn'
 
-const token = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|[\w$]+|\.{3}|\?\.|=>|=+|\S/g
-
-/** Leaves out comments. Strings get single quotes, and `?.` becomes `.`. */
+/** Leaves out comments and the text of templates. Strings get single quotes, `?.` becomes `.`, and `${` becomes `{`. */
 export const tokenize = (code: string): readonly string[] =>
-  (code.match(token) ?? [])
-    .filter((each) => !/^\/[/*]/.test(each))
-    .map((each) => (each === '?.' ? '.' : each.replace(/^"(.*)"$/, "'$1'")))
+  [...tokenizer(code, { ecmaVersion: 'latest', sourceType: 'module' })]
+    .filter(({ type }) => type !== tokTypes.template)
+    .map(({ start, end }) =>
+      code
+        .slice(start, end)
+        .replace(/^(?:\?(?=\.)|\$(?=\{))/, '')
+        .replace(/^"(.*)"$/, "'$1'"),
+    )
 
 /** @param otherOwner an object whose field of this name is another variable */
 export const readsField = (tokens: readonly string[], name: string, otherOwner?: string): boolean =>

@@ -148,7 +148,7 @@ function variantFiles(folder: string | undefined): readonly string[] {
     .filter((name) => /(?<!\.d)\.[mc]?[jt]s$/.test(name))
     .sort()
     .map((name) => join(folder, name))
-    .map((file) => ({ file, text: decodeText(readFileSync(file), file) }))
+    .map((file) => ({ file, text: decodeText(readFileSync(file)) }))
   const isImported = (file: string) => sources.some(({ text }) => text.includes(`./${parse(file).name}.`))
   // Loading refuses a variant under another name, unless it is only a part of another variant.
   const files = sources

@@ -36,7 +36,7 @@ const formatSpec = (variant: string | undefined): string =>
 
 function readRun(file: string): EarlierRun {
   try {
-    return parseEarlierRun(decodeText(readFileSync(file), file))
+    return parseEarlierRun(decodeText(readFileSync(file)))
   } catch (error) {
     const subject = error instanceof UnusableBaseline ? `${file} ` : ''
     throw new UsageError(`--baseline: ${subject}${(error as Error).message}`)

@@ -2,8 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { findRoot, rules } from '../../base/io/read-rules.js'
-import { decodeText } from '../../base/text/decode-text.js'
-import { hintAtLookAlike, normalizeSpaces } from '../../base/text/pasted-text.js'
+import { decodeText, hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
 import { suites, titleOf } from '../../conform/suite/result.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
 import { UsageError } from '../usage.js'
@@ -37,8 +36,9 @@ function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
   return lines.flatMap((written, at) => {
     const line = written.trimEnd()
     if (line.trim() === '' || line.startsWith('#')) return []
+    if (hasInvalidBytes(line)) throw new UsageError(`${file}:${at + 1}: ${invalidBytes}`)
     const [, other] = /^include\s+(.+)$/.exec(line) ?? []
-    if (other === undefined) return [parseWaiver(normalizeSpaces(line), `${file}:${at + 1}`)]
+    if (other === undefined) return [parseWaiver(line.replaceAll(/\s/g, ' '), `${file}:${at + 1}`)]
     return readWaivers(isAbsolute(other) ? other : join(dirname(file), other), read)
   })
 }
@@ -48,7 +48,7 @@ const waiverLine = /^([A-Z]+-\d+)(?: in(?= )(?! as )(?: (\w+))?(?: "(.+?)")?)?( 
 
 function parseWaiver(line: string, where: string): Waiver {
   const [, rule, suite, name, code = '', why] = waiverLine.exec(line) ?? []
-  const refuse = (problem: string) => new UsageError(`${where}: ${problem}${hintAtLookAlike(line)}`)
+  const refuse = (problem: string) => new UsageError(`${where}: ${problem}`)
   if (rule === undefined || why === undefined)
     throw refuse(
       `expected "RULE-12: reason", found "${line}". For one failure of one case, write RULE-12 in "its title" as "its code": reason`,
@@ -65,7 +65,7 @@ function parseWaiver(line: string, where: string): Waiver {
 
 function readText(file: string): string {
   try {
-    return decodeText(readFileSync(file), file)
+    return decodeText(readFileSync(file))
   } catch (error) {
     throw new UsageError(`--waive: ${(error as Error).message}`)
   }

@@ -1,8 +1,8 @@
 /** `zoospec explore`: the site on this machine, with what was named opened. */
-import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import open from 'open'
 import { decodeText } from '../../base/text/decode-text.js'
 import { isProcedureFile, isModelFile, readCounterexampleFile } from '../../check/io/counterexample-files.js'
 import { loadModel, loadProcedure } from '../../check/io/model-file.js'
@@ -88,7 +88,8 @@ export async function exploreUntil(
   )
   const address = served.address + opened.page
   write(`${address}\n`)
-  if (!flags['no-open']) openBrowser(address)
+  // The address has been printed, so a machine without a browser loses nothing.
+  if (!flags['no-open'] && process.stdout.isTTY) await open(address).catch(() => {})
   await whenAborted(signal)
   await served.close()
   return 0
@@ -98,22 +99,6 @@ export async function exploreUntil(
 async function hasRecipe(file: string): Promise<boolean> {
   await loadModel({ model: file, bounds: {} })
   return 'recipe' in (await importFile(file, 'model'))
-}
-
-/** Opens a browser, but only from an interactive terminal on a desktop. */
-function openBrowser(address: string): void {
-  const { platform, env } = process
-  const isDesktop =
-    platform !== 'linux' || env['DISPLAY'] !== undefined || env['WAYLAND_DISPLAY'] !== undefined
-  if (!isDesktop || process.stdout.isTTY !== true) return
-  // Without quotes, cmd would end the command at an `&` of the address. `start` takes its first quoted word for a title.
-  const [command, ...args] =
-    platform === 'win32'
-      ? ['cmd', '/c', 'start', '""', `"${address}"`]
-      : [platform === 'darwin' ? 'open' : 'xdg-open', address]
-  spawn(command, args, { stdio: 'ignore', detached: true, windowsVerbatimArguments: true })
-    .on('error', () => {})
-    .unref()
 }
 
 // What `zoospec explore` opens: a page, with the file that it shows and the variant that this needs.
@@ -153,7 +138,7 @@ export function openedNamed(given: string): OpenedPage {
   if (!existsSync(given)) throw new InputError(`there is no file ${given}`)
   if (!statSync(given).isFile())
     throw new InputError(`${given} is a directory; expected a counterexample or a trace`)
-  const file = { name: basename(given), text: decodeText(readFileSync(given), given) }
+  const file = { name: basename(given), text: decodeText(readFileSync(given)) }
   if (isTrace(file.text) || isPostmortem(file.text)) return { page: `#${named({ file: file.name })}`, file }
   // Parse it here too, so that its errors appear in the terminal.
   const { model, variant } = readCounterexampleFile(given).request

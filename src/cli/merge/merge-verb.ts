@@ -70,7 +70,7 @@ function readParts(folder: string): readonly PartReport[] {
 
 /** Undefined for another file. */
 function reportIn(file: string): PartReport | undefined {
-  const text = decodeText(readFileSync(file), file)
+  const text = decodeText(readFileSync(file))
   let value: unknown
   try {
     value = JSON.parse(text)

@@ -8,7 +8,7 @@ import { requireFile } from '../arguments/input-file.js'
 /** Throws an {@link InputError} for another file. @param command the verb, and a flag that the earlier runs need to have */
 export function readMerged(file: string, ...[verb, flag]: readonly [string, string?]): MergedReport {
   requireFile(file, 'the report that zoospec merge has written')
-  const text = decodeText(readFileSync(file), file)
+  const text = decodeText(readFileSync(file))
   let merged: Partial<MergedReport> | null
   try {
     merged = JSON.parse(text) as Partial<MergedReport> | null

@@ -6,7 +6,7 @@
  */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { unpackedName } from '../../postmortem/files/server-files.js'
 import { lastDropped, sorted, versionFolder } from '../../server/storage/names.js'
 
@@ -28,7 +28,7 @@ const maxDepth = 8
 const copySuffix = /^[-_. (]+(old|bak|bk|backup|orig|copy|save|wrong|broken|corrupt|\d{4})/i
 
 export const textOf = (file: string): string | undefined =>
-  existsSync(file) ? decodeLeniently(readFileSync(file)) : undefined
+  existsSync(file) ? decodeText(readFileSync(file)) : undefined
 
 export const isFolder = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isDirectory() === true

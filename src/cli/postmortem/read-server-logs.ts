@@ -2,6 +2,7 @@
 import { createReadStream, statSync } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
+import { decodeChunks } from '../../base/text/decode-text.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { ReadOptions, ServerFiles } from '../../postmortem/files/server-files.js'
 import { joinLogs } from '../../postmortem/server-logs/line-times.js'
@@ -57,15 +58,12 @@ async function readInto(log: ServerLog, file: string, progress: ReadOptions['pro
   const chunks: AsyncIterable<Buffer> = file.endsWith('.gz')
     ? pipeline(stored, createGunzip(), () => {})
     : stored
-  let decoder: InstanceType<typeof TextDecoder> | undefined
   let rest = ''
-  for await (const chunk of chunks) {
-    // A crash leaves zeros in logs, so they are not refused as other text files are.
-    decoder ??= new TextDecoder(chunk[0] === 0xff ? 'utf-16le' : chunk[0] === 0xfe ? 'utf-16be' : 'utf-8')
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r\n?|\n/)
+  for await (const text of decodeChunks(chunks)) {
+    const lines = (rest + text).split(/\r\n?|\n/)
     rest = lines.pop()!.slice(0, 10_000)
     for (const line of lines) readLine(log, line)
-    progress(file, chunk.length)
+    progress(file, text.length)
   }
   readLine(log, rest)
 }

@@ -1,15 +1,6 @@
 /** Unpacks archives, and folders of archives, into a temporary folder with the system's `tar` or `unzip`. */
 import { spawnSync } from 'node:child_process'
-import {
-  chmodSync,
-  copyFileSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs'
+import { chmodSync, copyFileSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, resolve, sep } from 'node:path'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { InputError } from '../../check/model/input-error.js'
@@ -137,7 +128,6 @@ function unpack(path: string, folder: string): void {
     throw new InputError(
       `${path}: ${program} can't unpack it (${complaint}); unpack it yourself, and pass the directory`,
     )
-  if (isZip) splitAtBackslashes(folder)
 }
 
 /** Modes from an archive could keep an ordinary user from reading the files, or from deleting them afterwards. */
@@ -146,20 +136,5 @@ function makeAccessible(folder: string): void {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     if (entry.isDirectory()) makeAccessible(join(folder, entry.name))
     else if (entry.isFile()) chmodSync(join(folder, entry.name), 0o600)
-  }
-}
-
-/** Some programs on Windows write paths with backslashes, which `unzip` may take for parts of a name. */
-function splitAtBackslashes(folder: string): void {
-  for (const name of filesIn(folder, 0).filter((each) => /\\.*[^\\]$/.test(each))) {
-    const parts = name.split('\\').filter((part) => !/^\.{0,2}$/.test(part))
-    let parent = folder
-    for (const part of parts.slice(0, -1)) {
-      parent = join(parent, part)
-      // A link could lead out of the temporary folder.
-      if (lstatSync(parent, { throwIfNoEntry: false })?.isDirectory() === false) rmSync(parent)
-      mkdirSync(parent, { recursive: true })
-    }
-    if (parts.length > 0) renameSync(join(folder, name), join(parent, parts.at(-1)!))
   }
 }

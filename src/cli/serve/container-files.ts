@@ -9,7 +9,7 @@ import { type SourcedEnvironment, sourceScripts } from '../../server/config/envi
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { withOwner } from '../../server/io/disk/file-owners.js'
 import { reasonOf } from '../../server/storage/errors.js'
-import { decodeText, EncodingError } from '../../base/text/decode-text.js'
+import { decodeText, hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
 
 const disk = new FileDisk()
 
@@ -30,12 +30,15 @@ export function mountedFile(environment: Environment): string | undefined {
 }
 
 export function readText(file: string, advice = 'name a zoo.cfg, or omit it for the defaults'): string {
+  let text: string
   try {
-    return decodeText(readFileSync(file), file)
+    text = decodeText(readFileSync(file))
   } catch (error) {
-    if (error instanceof EncodingError) throw new ConfigError(error.message)
     throw new ConfigError(`${file} can't be read (${reasonOf(withOwner(error))}); ${advice}`)
   }
+  const garbled = text.split('\n').findIndex((line) => hasInvalidBytes(line.replace(/(^|\s)#.*|^\s*!.*/, '')))
+  if (garbled !== -1) throw new ConfigError(`${file}:${garbled + 1}: ${invalidBytes}`)
+  return text
 }
 
 /**

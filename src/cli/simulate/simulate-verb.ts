@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, isOwn } from '../../base/shards/shard.js'
-import { decodeText, EncodingError } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { encodeEvent } from '../../server/trace/trace-codec.js'
 import { faultTypes, type Size, stallingTypes } from '../../simulate/ensemble/draw-schedule.js'
@@ -224,11 +224,7 @@ async function again(file: string, flags: Flags, output: Output): Promise<number
   try {
     schedule = readSchedule(decodeText(readFileSync(file)))
   } catch (error) {
-    if (
-      !(error instanceof ScheduleError || error instanceof EncodingError) &&
-      (error as NodeJS.ErrnoException).code === undefined
-    )
-      throw error
+    if (!(error instanceof ScheduleError) && (error as NodeJS.ErrnoException).code === undefined) throw error
     throw new UsageError(`${file}: ${(error as Error).message}`)
   }
   const { options, writeTrace } = observe(flags, output)

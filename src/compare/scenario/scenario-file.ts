@@ -11,6 +11,7 @@
  *
  * The commands of one block are sent without waiting for replies. A block ends at an empty line.
  */
+import { hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
 
 /** Commands and their recorded output. */
 export interface Block {
@@ -43,7 +44,6 @@ const rule = '----'
 /** Parses a file. Throws {@link ScenarioError}. */
 export function parseScenario(text: string): Scenario {
   const lines = text
-    .replace(/^\uFEFF/, '')
     .trimEnd()
     .split(/\r?\n/)
     .map((line) => line.trimEnd())
@@ -59,6 +59,8 @@ export function parseScenario(text: string): Scenario {
     if (at === lines.length) return { blocks, below: above }
     const first = at
     const written = takeWhile((line) => line !== '' && line !== rule)
+    const garbled = written.findIndex((line) => !line.startsWith('#') && hasInvalidBytes(line))
+    if (garbled !== -1) throw new ScenarioError(first + garbled + 1, invalidBytes)
     const commands = written.filter((line) => !line.startsWith('#')).map((line) => line.trim())
     let recorded: string[] | undefined
     if (lines[at] === rule) {

@@ -1,4 +1,5 @@
 /** Assigns sids to real servers for `run-scenario.ts`. The higher sid wins a tie, so it picks those that best reproduce the scenario's leaders. */
+import { permutations } from '../../base/collections/permutations.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { WalkedStep, EnvironmentAction } from '../../simulate/on-servers/walked-path.js'
 
@@ -45,11 +46,4 @@ function tiesOf({ action, before }: WalkedStep): readonly Tie[] {
  */
 function voteOf({ peer: { disk, database } }: Server): string {
   return `${disk.currentEpoch} ${database.txns.at(-1)?.zxid ?? 0}`
-}
-
-function permutations(items: readonly number[]): readonly (readonly number[])[] {
-  if (items.length === 0) return [[]]
-  return items.flatMap((first) =>
-    permutations(items.filter((item) => item !== first)).map((rest) => [first, ...rest]),
-  )
 }

@@ -35,7 +35,7 @@
  * - `kinds: create2 | multi create` below the heading repeats the case for each kind, which replaces `KIND` in the heading and the commands.
  * - `destructive` or `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
-import { hintAtLookAlike, normalizeSpaces, normalizeUnquotedSpaces } from '../../base/text/pasted-text.js'
+import { hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
 import { CommandError, parseCommand, parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
 import { roles, serverActions } from './target/target.js'
@@ -88,13 +88,14 @@ export function parseProgram(text: string, file: string): readonly Case[] {
  */
 export function parseCases(text: string, file: string, before?: string): readonly Case[] {
   const drafts: Draft[] = []
-  const lines = normalizeUnquotedSpaces(text.replace(/^\uFEFF/, '')).split('\n')
+  const lines = text.split('\n')
   for (const [at, written] of withEachKind(lines)) {
     const line = written.trimEnd()
     const fail = (why: string): never => {
-      throw new CaseFileError(file, at + 1, why + hintAtLookAlike(line))
+      throw new CaseFileError(file, at + 1, why)
     }
     if (line.trim() === '' || line.startsWith('//')) continue
+    if (hasInvalidBytes(line)) fail(invalidBytes)
     if (line.startsWith('#')) {
       drafts.push(draftOf(line) ?? fail('expected a heading such as "# RULE-1, RULE-2: what it tests"'))
       continue
@@ -139,7 +140,7 @@ function withEachKind(lines: readonly string[]): readonly (readonly [number, str
 const alternatives = (text: string): readonly string[] => text.split('|').map((each) => each.trim())
 
 function draftOf(line: string): Draft | undefined {
-  const [, ids, says] = heading.exec(normalizeSpaces(line)) ?? []
+  const [, ids, says] = heading.exec(line.replaceAll(/\s/g, ' ')) ?? []
   if (ids === undefined || says === undefined) return undefined
   const rules = ids.split(/, +/)
   return { name: `${rules.join(', ')}: ${says}`, rules, source: undefined, destructive: undefined, steps: [] }

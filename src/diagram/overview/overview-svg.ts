@@ -5,7 +5,8 @@ import type { Point } from '../layout.js'
 import { anyOf, inWords } from '../poster/phrases.js'
 import { arrowGroup, headOf, posterDocument } from '../poster/poster-frame.js'
 import { markPhrase, stateId, stateMark, transitionId } from '../poster/poster-marks.js'
-import { escape, num, pathData } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { num, pathData } from '../svg.js'
 import { fontSize, textWidth, wrapText } from '../text-width.js'
 import { isWithin } from '../view.js'
 import {
@@ -45,7 +46,7 @@ export function overviewSvg(charts: readonly Chart[], layout: Layout, shape: Sha
   const { title, lanes, narrowHeight } = layout
   const content = charts.flatMap((chart) => laneSvg(chart, lanes[chart.id]!, shape))
   const titled = [
-    `<text class="heading" x="16" y="38">${escape(title)}</text>`,
+    `<text class="heading" x="16" y="38">${escapeMarkup(title)}</text>`,
     `<g transform="translate(0 ${slide.top})">`,
     ...content,
     '</g>',
@@ -93,7 +94,7 @@ function boxSvg(
   const { title = inWords(state.name), caption = '', kind, [shape]: place } = lane.boxes[path]!
   const [x, y, width, height] = place
   if (kind === 'frame')
-    return `${rectangle('frame', place)}<text class="title" x="${x + 14}" y="${y + 24}">${escape(title)}</text>`
+    return `${rectangle('frame', place)}<text class="title" x="${x + 14}" y="${y + 24}">${escapeMarkup(title)}</text>`
   const lines = height < minCaptionedHeight ? [] : wrapLines(caption, width - 20)
   const titleY = hasSteps ? y + 20 : y + (height - lines.length * lineHeight) / 2
   const look = kind === 'outside' ? 'any' : `state${isOnWay ? ' on-way' : ''}`
@@ -135,7 +136,7 @@ function arrowSvg(
     `<path d="${pathData(points)}" marker-end="${headOf(look, lane.colour)}"/>` +
     (via.length > 0 ? '' : rectangle('paper', [x - width / 2, top, width, heightOf(wrapped)]))
   const arrow = arrowGroup(look, transitions, (from === to ? '' : line) + phrases.join(''))
-  return isGeneral ? `<g data-from="${escape(stateId(chart.id, from))}">${arrow}</g>` : arrow
+  return isGeneral ? `<g data-from="${escapeMarkup(stateId(chart.id, from))}">${arrow}</g>` : arrow
 }
 
 function packetSvg(chart: Chart, packet: Packet, shape: Shape): string {
@@ -176,6 +177,6 @@ const centred = (lines: readonly string[], look: string, [x, y]: Place): string 
   lines
     .map(
       (line, at) =>
-        `<text class="${look}" text-anchor="middle" x="${num(x)}" y="${num(y + 5.5 + (at - (lines.length - 1) / 2) * lineHeight)}">${escape(line)}</text>`,
+        `<text class="${look}" text-anchor="middle" x="${num(x)}" y="${num(y + 5.5 + (at - (lines.length - 1) / 2) * lineHeight)}">${escapeMarkup(line)}</text>`,
     )
     .join('')

@@ -2,7 +2,8 @@
 import { allStates, type Chart, type ChartState } from '../chart.js'
 import { type Drawing, place, type PlacedArrow, type PlacedState } from '../layout.js'
 import type { Level } from '../level.js'
-import { escape, num, pathData } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { num, pathData } from '../svg.js'
 import { lineHeight, type Line, lineWidth, type Style, textWidth, wrapText } from '../text-width.js'
 import { isWithin, type Link, viewOf } from '../view.js'
 import { describeExceptions, requireExceptionPhrases } from './general-arrows.js'
@@ -211,10 +212,10 @@ function stateSvg(
           `<rect class="inner" x="${num(x + 4)}" y="${num(y + 4)}" width="${num(width - 8)}" height="${num(height - 8)}" rx="5"/>`,
         ]
       : []),
-    `<text class="title" ${at} y="${num(first)}">${escape(title)}</text>`,
+    `<text class="title" ${at} y="${num(first)}">${escapeMarkup(title)}</text>`,
     ...lines.map(
       ([span], row) =>
-        `<text class="meaning" ${!isFrame && isListed(span!.text) ? `x="${num(x + 14)}"` : at} y="${num(first + 17 + row * lineHeight)}">${escape(span!.text)}</text>`,
+        `<text class="meaning" ${!isFrame && isListed(span!.text) ? `x="${num(x + 14)}"` : at} y="${num(first + 17 + row * lineHeight)}">${escapeMarkup(span!.text)}</text>`,
     ),
   ].join('')
 }
@@ -231,7 +232,7 @@ function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour, m
     .flat()
     .map(
       ([span], row) =>
-        `<text class="${span!.style}" ${isListed(span!.text) ? `x="${num(x + 4)}"` : `x="${num(x + width / 2)}" text-anchor="middle"`} y="${num(y + 13 + row * lineHeight)}">${escape(span!.text)}</text>`,
+        `<text class="${span!.style}" ${isListed(span!.text) ? `x="${num(x + 4)}"` : `x="${num(x + width / 2)}" text-anchor="middle"`} y="${num(y + 13 + row * lineHeight)}">${escapeMarkup(span!.text)}</text>`,
     )
   const paper = `<rect class="paper" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="3"/>`
   return arrowGroup(way, transitions, path + paper + markPhrases(machine, transitions, text.join('')))

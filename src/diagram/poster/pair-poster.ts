@@ -4,7 +4,8 @@
  */
 import { citingAll } from '../cited-clauses.js'
 import { allStates, allTransitions, type Chart, type ChartState, type ChartTransition } from '../chart.js'
-import { escape, num, pathData } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { num, pathData } from '../svg.js'
 import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
@@ -155,7 +156,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
     lines
       .map(
         (line, at) =>
-          `<text class="${style}" text-anchor="${side === 'left' ? 'end' : 'start'}" x="${num(x(u))}" y="${num(y + at * rowHeight)}">${escape(line)}</text>`,
+          `<text class="${style}" text-anchor="${side === 'left' ? 'end' : 'start'}" x="${num(x(u))}" y="${num(y + at * rowHeight)}">${escapeMarkup(line)}</text>`,
       )
       .join('')
   /** Lines whose last one ends above a place. */
@@ -399,11 +400,11 @@ function messageSvg(
   const [from, until] = to === 'right' ? [-reach, reach] : [reach, -reach]
   return [
     `<g class="message ${kind}" data-arrives="${arrives.join()}"${cites}><path d="M${num(center + from)} ${num(y)}H${num(center + until)}" marker-end="url(#head-${kind})"/>` +
-      `<text class="title" text-anchor="middle" x="${num(center)}" y="${num(y - 7)}">${escape(name)}</text>` +
+      `<text class="title" text-anchor="middle" x="${num(center)}" y="${num(y - 7)}">${escapeMarkup(name)}</text>` +
       lines
         .map(
           (line, at) =>
-            `<text class="meaning" text-anchor="middle" x="${num(center)}" y="${num(y + 17 + at * rowHeight)}">${escape(line)}</text>`,
+            `<text class="meaning" text-anchor="middle" x="${num(center)}" y="${num(y + 17 + at * rowHeight)}">${escapeMarkup(line)}</text>`,
         )
         .join('') +
       '</g>',

@@ -1,7 +1,8 @@
 /** The SVG that all posters (simplified state diagrams) share: style sheet, arrowheads and legend. The colours match the site's animations. */
 import { citingAll } from '../cited-clauses.js'
 import type { ChartTransition } from '../chart.js'
-import { escape, num } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { num } from '../svg.js'
 import { fontSize, textWidth } from '../text-width.js'
 import type { Look } from './phrases.js'
 
@@ -62,7 +63,7 @@ export function posterSvg({ title, colour, width, height, parts }: PosterContent
     width: wide,
     height: high,
     parts: [
-      `<text class="heading" x="12" y="27">${escape(title)}</text>`,
+      `<text class="heading" x="12" y="27">${escapeMarkup(title)}</text>`,
       `<g transform="translate(${num((wide - width) / 2)} ${top})">`,
       ...parts,
       '</g>',
@@ -77,7 +78,7 @@ export function posterDocument({ title, colour, width, height, parts }: PosterCo
     `<marker id="head-${name}" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="${size}" markerHeight="${size}" markerUnits="userSpaceOnUse" orient="auto"><path class="head-${name}" d="M0 .4 8 4 0 7.6z"/></marker>`
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
-    `<title>${escape(title)}</title>`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<style>${stylesheet}${style === '' ? '' : `\n${style}`}</style>`,
     `<defs>${Object.keys(colours)
       .map((name) => head(name, 15))
@@ -113,7 +114,7 @@ export function arrowGroup(way: Look, transitions: readonly ChartTransition[], i
   const rules = [...new Set(transitions.flatMap((transition) => transition.rules))]
   const events = [...new Set(transitions.map(({ event }) => event))]
   const tip = `${events.join(', ')}: ${rules.join(', ')}`
-  return `<g class="${way}" data-rules="${rules.join(' ')}"${citingAll(transitions)}><title>${escape(tip)}</title>${inner}</g>`
+  return `<g class="${way}" data-rules="${rules.join(' ')}"${citingAll(transitions)}><title>${escapeMarkup(tip)}</title>${inner}</g>`
 }
 
 /** The marker of an arrow's head. */

@@ -1,7 +1,7 @@
 /** The ids ("marks") of states and transitions in a diagram's SVG, by which the site's scripts find and highlight them. */
 import { citingAll } from '../cited-clauses.js'
 import type { ChartTransition } from '../chart.js'
-import { escape } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
 import { phrasesOf } from './phrases.js'
 
 /** `session/attached` */
@@ -15,11 +15,11 @@ export const transitionId = (
 
 /** The attribute of the box of some states, with a space before it. */
 export const stateMark = (machine: string, ...paths: readonly string[]): string =>
-  ` data-state="${escape(paths.map((path) => stateId(machine, path)).join())}"`
+  ` data-state="${escapeMarkup(paths.map((path) => stateId(machine, path)).join())}"`
 
 /** A group around the text that stands for some transitions. */
 export const markPhrase = (machine: string, transitions: readonly ChartTransition[], text: string): string =>
-  `<g data-takes="${escape(transitions.map((each) => transitionId(machine, each)).join())}"${citingAll(transitions)}>${text}</g>`
+  `<g data-takes="${escapeMarkup(transitions.map((each) => transitionId(machine, each)).join())}"${citingAll(transitions)}>${text}</g>`
 
 /** A group around each phrase. @param texts a `<text>` for each line: of one phrase, or of a list and what precedes it */
 export function markPhrases(machine: string, transitions: readonly ChartTransition[], texts: string): string {

@@ -1,6 +1,7 @@
 /** A sequence diagram as SVG: time goes down, and messages go from the sending step to the receiving one. */
 import { citing } from '../cited-clauses.js'
-import { escape, num } from '../svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
+import { num } from '../svg.js'
 import { type Line, textWidth, wrapText } from '../text-width.js'
 import { formatChange } from '../../base/text/changed-part.js'
 import { type Box, boxAround, placeLabel, type Point, type Segment } from './place-labels.js'
@@ -73,7 +74,7 @@ export function sequenceSvg(sequence: Sequence, title: string): string {
   const height = bottom + (verdict.length === 0 ? margin : verdict.length * lineHeight + 34)
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${num(place.width)} ${num(height)}" width="${num(place.width)}" height="${num(height)}" role="img">`,
-    `<title>${escape(title)}</title>`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<style>${stylesheet}</style>`,
     '<defs><marker id="head" viewBox="0 0 8 8" refX="7.4" refY="4" markerWidth="9" markerHeight="9" markerUnits="userSpaceOnUse" orient="auto">' +
       '<path class="head" d="M0 .6 8 4 0 7.4z"/></marker></defs>',
@@ -244,7 +245,7 @@ function lifelines(sequence: Sequence, { x, y }: Grid, bottom: number): string[]
     const parts = [
       `<path class="life" d="M${num(center)} ${headerHeight - 8}V${num(bottom)}"/>`,
       `<rect class="actor" x="${num(center - width / 2)}" y="10" width="${num(width)}" height="28" rx="7"/>`,
-      `<text class="title" text-anchor="middle" x="${num(center)}" y="29">${escape(name)}</text>`,
+      `<text class="title" text-anchor="middle" x="${num(center)}" y="29">${escapeMarkup(name)}</text>`,
     ]
     for (const [from, to] of downs[at] ?? []) {
       const [top, end] = [y[from] ?? 0, y[to] ?? bottom]
@@ -286,7 +287,7 @@ function arrow(message: SequenceMessage, place: Grid): string {
 function labelAt({ message, text, box: { left, top, right, bottom } }: Label): string[] {
   return [
     `<rect class="paper" x="${num(left)}" y="${num(top)}" width="${num(right - left)}" height="${num(bottom - top)}"/>`,
-    `<text class="action label${message.lost ? ' badtext' : ''}" x="${num(left)}" y="${num(bottom - 2)}">${escape(text)}</text>`,
+    `<text class="action label${message.lost ? ' badtext' : ''}" x="${num(left)}" y="${num(bottom - 2)}">${escapeMarkup(text)}</text>`,
   ]
 }
 
@@ -312,6 +313,6 @@ function cross(x: number, y: number, size: number): string {
 
 function textAt(chunks: Line, x: number, y: number, also: string): string {
   const [first, ...more] = chunks
-  const spans = more.map(({ text, style }) => `<tspan class="${style}" dx="8">${escape(text)}</tspan>`)
-  return `<text class="${first?.style ?? 'action'}${also === '' ? '' : ` ${also}`}" x="${num(x)}" y="${num(y)}">${escape(first?.text ?? '')}${spans.join('')}</text>`
+  const spans = more.map(({ text, style }) => `<tspan class="${style}" dx="8">${escapeMarkup(text)}</tspan>`)
+  return `<text class="${first?.style ?? 'action'}${also === '' ? '' : ` ${also}`}" x="${num(x)}" y="${num(y)}">${escapeMarkup(first?.text ?? '')}${spans.join('')}</text>`
 }

@@ -5,7 +5,7 @@ import { reasonOf } from '../../server/storage/errors.js'
 import { endMark, frameSize } from '../../server/storage/log/log-format.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
 import { lastDropped, logsAfter, type NamedFile, sorted } from '../../server/storage/names.js'
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { formatPath } from '../../base/text/format-path.js'
 import { withPlace } from '../../core/tree/records/column.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
@@ -100,7 +100,7 @@ export function scanServer(given: ServerFiles, { progress }: ReadOptions): Serve
   const readEpoch = (name: string): number | undefined => {
     if (!names.includes(name)) return undefined
     const file = inFolder(snapshots, name)
-    const written = decodeLeniently(disk.read(file))
+    const written = decodeText(disk.read(file))
     if (/^\s*\d+\s*$/.test(written)) return Number(written)
     problems.push(`${formatPath(file)}: no number`)
     defects.push({ kind: 'epoch file', file })

@@ -5,7 +5,7 @@
  * A `Trace` is the kind and details of a finding. `fault` builds a certain finding, and `finding` a suspicion. A "fatal line" is
  * an error in the server's text log. `history.head` is the ensemble's newest zxid, and `last` that of one server.
  */
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
 import { logsAfter, sorted } from '../../server/storage/names.js'
@@ -113,7 +113,7 @@ function* inSettings(server: ServerScan, others: readonly ServerScan[]): Generat
   const epochFiles = disk.list(snapshots).filter((name) => /^(current|accepted)Epoch$/.test(name))
   // Apache reads the first line of these files as a number, and trims nothing.
   for (const file of epochFiles.map((name) => inFolder(snapshots, name)).concat(myidFile ?? [])) {
-    const text = decodeLeniently(disk.read(file))
+    const text = decodeText(disk.read(file))
     if (/^\s*\d+\s*$/.test(text) && !/^\d+(\r|\n|$)/.test(text))
       yield { kind: 'bad number', file, flaw: 'blank', right: text.trim() }
   }

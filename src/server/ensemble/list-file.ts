@@ -2,7 +2,7 @@
  * The format of `ensemble.active` and `ensemble.next`: a configuration's text, below comments. Earlier releases read the first
  * comment and skip the others, which have the {@link ListHistory}.
  */
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
 import { configText, type EnsembleConfig, serversText } from '../config/ensemble-config.js'
@@ -38,7 +38,7 @@ export function formatListFile({ owner = '', list, history }: ListFile): string 
 
 /** Throws {@link ConfigError}. */
 export function parseListFile(bytes: Buffer, file: string): ListFile {
-  const text = decodeLeniently(bytes)
+  const text = decodeText(bytes)
   const comments = (name: string) =>
     [...text.matchAll(new RegExp(`^# ${name} (.*)$`, 'gm'))].map(([, value]) => value!.trim())
   const damaged = (problem: string) =>

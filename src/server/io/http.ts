@@ -22,9 +22,3 @@ export function sendRequest(request: ClientRequest, body?: Readable): Promise<In
     body.pipe(request)
   })
 }
-
-export async function readText(answer: IncomingMessage): Promise<string> {
-  let text = ''
-  for await (const chunk of answer) text += String(chunk)
-  return text
-}

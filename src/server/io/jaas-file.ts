@@ -21,7 +21,7 @@ export function loginFrom(
   const file = pathOf(named, propertyOf)
   let text: string
   try {
-    text = decodeText(readFileSync(file), file)
+    text = decodeText(readFileSync(file))
   } catch (error) {
     throw new ConfigError(`${file}: can't be read (${reasonOf(error)}); expected the JAAS file of ${setting}`)
   }

@@ -21,7 +21,7 @@ import { startMeasured } from './prometheus/start-measured.js'
 import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
 import { systemNames } from './tls/named-host.js'
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 
 interface MemberOptions {
   readonly config: ServerConfig
@@ -113,7 +113,7 @@ export function readSid(
   const advice = `expected the number of one of this ensemble's servers: ${known}`
   let text: string
   try {
-    ;[text = ''] = decodeLeniently(readFileSync(file)).split('\n')
+    ;[text = ''] = decodeText(readFileSync(file)).split('\n')
   } catch (error) {
     const next = isForbidden(error) ? `. ${permissionAdvice}` : `; ${advice}`
     throw new ConfigError(`${file} can't be read (${reasonOf(withOwner(error))})${next}`)

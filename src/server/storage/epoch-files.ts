@@ -9,7 +9,7 @@ import { type Disk, inFolder } from './disk.js'
 import { adviceFor, reasonOf, StorageError } from './errors.js'
 import type { FsyncWatch } from './fsync-watch.js'
 import { prepareFile, removeDraft, replaceFile } from './replace-file.js'
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 
 const names = { accepted: 'acceptedEpoch', current: 'currentEpoch' } as const
 
@@ -82,7 +82,7 @@ export class EpochFiles {
   private read(which: keyof typeof names): number | undefined {
     const path = inFolder(this.folder, names[which])
     if (!this.disk.list(this.folder).includes(names[which])) return undefined
-    const text = decodeLeniently(this.disk.read(path))
+    const text = decodeText(this.disk.read(path))
     const epoch = /^\s*\d{1,10}\s*$/.test(text) ? Number(text) : NaN
     if (epoch <= lastEpoch) return epoch
     throw new StorageError(

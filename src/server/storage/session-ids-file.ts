@@ -6,7 +6,7 @@ import { SessionIds } from '../../core/session/session-ids.js'
 import { type Disk, inFolder } from './disk.js'
 import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { removeDraft, replaceFile } from './replace-file.js'
-import { decodeLeniently } from '../../base/text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 
 const name = 'sessionIds'
 /** The minimum distance of two starts' base times, in milliseconds. Each millisecond leaves room for 65,536 ids. */
@@ -33,7 +33,7 @@ export async function startSessionIds(
 function earlierStart(disk: Disk, folder: string): number {
   if (!disk.list(folder).includes(name)) return -apart
   const file = inFolder(folder, name)
-  const text = decodeLeniently(disk.read(file))
+  const text = decodeText(disk.read(file))
   if (/^\s*\d{1,15}\s*$/.test(text)) return Number(text)
   const why = `expected milliseconds since 1970, found ${JSON.stringify(text.slice(0, 40))}`
   throw new StorageError(file, why, 'Restore it from a backup, or delete it if the clock was never set back')

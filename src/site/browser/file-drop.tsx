@@ -16,7 +16,7 @@ export function FileDrop({ label, accept, open }: FileDropProps) {
     const [file] = files ?? []
     if (file === undefined) return
     try {
-      open(decodeText(new Uint8Array(await file.arrayBuffer()), file.name), file.name)
+      open(decodeText(new Uint8Array(await file.arrayBuffer())), file.name)
     } catch (error) {
       alert((error as Error).message)
     }

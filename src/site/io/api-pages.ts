@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { escape } from '../../diagram/svg.js'
+import { escapeMarkup } from '../../base/text/escape-markup.js'
 
 /**
  * @param signal stops typedoc
@@ -42,7 +42,7 @@ export function apiPages(checkout: string, signal: AbortSignal): (path: string) 
     if (existsSync(folder)) return readFileSync(join(checkout, 'dist', path))
     if (failure !== undefined)
       return notice(
-        `<p>typedoc failed. Fix the cause, and start zoospec explore again.</p><pre>${escape(failure)}</pre>`,
+        `<p>typedoc failed. Fix the cause, and start zoospec explore again.</p><pre>${escapeMarkup(failure)}</pre>`,
       )
     if (!isWriting) write()
     return notice(

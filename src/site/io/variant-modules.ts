@@ -28,7 +28,7 @@ export function variantModules(
     const [path] = [...addresses].find(([, address]) => address === asked) ?? []
     if (path === undefined) return null
     try {
-      const text = decodeText(readFileSync(path), path)
+      const text = decodeText(readFileSync(path))
       return withImports(/ts$/.test(path) ? stripTypes(text, path) : text, (name) => {
         if (name === 'xstate') return '/xstate.js'
         const file = importedFile(name, path)
@@ -47,7 +47,7 @@ export const procedureModule =
   (file: string) =>
   (asked: string): string | null =>
     asked === 'modules/own.js'
-      ? `export const procedure = ${JSON.stringify(decodeText(readFileSync(file), file))}\nexport const file = ${JSON.stringify(file)}\n`
+      ? `export const procedure = ${JSON.stringify(decodeText(readFileSync(file)))}\nexport const file = ${JSON.stringify(file)}\n`
       : null
 
 function importedFile(name: string, by: string): string | null {

@@ -53,8 +53,8 @@ test('a rule has all its paragraphs, lists, tables and code, up to the next rule
   ])
 })
 
-test('line ends of Windows and a byte order mark change nothing', (t) => {
-  t.deepEqual(readSpecPage(`\uFEFF${page.replaceAll('\n', '\r\n')}`), readSpecPage(page))
+test('line ends of Windows change nothing', (t) => {
+  t.deepEqual(readSpecPage(page.replaceAll('\n', '\r\n')), readSpecPage(page))
 })
 
 test('rows are read by their header; parts are the whole page', (t) => {

@@ -1,12 +1,7 @@
 /** Files as people, Windows and spreadsheets save them come to the same text. */
 // runner: computes
 import test from 'ava'
-import {
-  decodeChunks,
-  decodeText,
-  EncodingError,
-  decodeLeniently,
-} from '../../../src/base/text/decode-text.js'
+import { decodeChunks, decodeText } from '../../../src/base/text/decode-text.js'
 
 const utf16 = (text: string, isBig = false): Buffer => {
   const bytes = Buffer.from(`\uFEFF${text}`, 'utf16le')
@@ -28,20 +23,6 @@ test('UTF-8 and UTF-16 with a mark, and all line ends, are one text', (t) => {
   t.is(decodeText(new Uint8Array()), '')
 })
 
-test('a line that is not UTF-8 is read as ISO-8859-1, and the others are not', (t) => {
-  const bytes = Buffer.concat([Buffer.from('# größe\n', 'latin1'), Buffer.from('name=größe')])
-  t.is(decodeText(bytes), '# größe\nname=größe')
-})
-
-test('UTF-16 without a mark is refused by its name', (t) => {
-  const bytes = Buffer.from('tickTime=2000\n', 'utf16le')
-  t.throws(() => decodeText(bytes, 'zoo.cfg'), {
-    instanceOf: EncodingError,
-    message: /^zoo\.cfg has zero bytes, so it is binary, or UTF-16 without a byte order mark/,
-  })
-  t.is(decodeLeniently(Buffer.from('1\0')), '1\0')
-})
-
 test('a file in chunks is the same text, wherever it is cut', async (t) => {
   const text = '{"path":"/däta"}\n'
   for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`), utf16(text), utf16(text, true)]) {
@@ -54,8 +35,4 @@ test('a file in chunks is the same text, wherever it is cut', async (t) => {
       t.is(read.join(''), text)
     }
   }
-  async function* zeros() {
-    yield Buffer.alloc(4)
-  }
-  await t.throwsAsync(decodeChunks(zeros()).next(), { instanceOf: EncodingError })
 })

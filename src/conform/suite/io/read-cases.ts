@@ -24,7 +24,7 @@ export function readCases(root = findRoot()): readonly Case[] {
     return readdirSync(folder)
       .sort()
       .flatMap((name) =>
-        parseCases(decodeText(readFileSync(join(folder, name)), name), `spec/${subsystem}/cases/${name}`),
+        parseCases(decodeText(readFileSync(join(folder, name))), `spec/${subsystem}/cases/${name}`),
       )
   })
   return [

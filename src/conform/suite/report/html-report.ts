@@ -17,7 +17,7 @@ import { failsRun } from '../verdict.js'
 import { countStatuses, findStatuses, formatCounts, statusNames } from './case-counts.js'
 import { formatChanges, formatHidden, formatIntermittent } from './format-changes.js'
 import { buildClassTable, buildProblemTable, formatKnown, groupBySubsystem, type Row } from './scorecard.js'
-import { escapeMarkup as text } from './escape-markup.js'
+import { escapeMarkup as text } from '../../../base/text/escape-markup.js'
 import {
   countFailures,
   countOutages,

@@ -4,7 +4,7 @@ import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
 import { formatCounts, skipUnreached } from './case-counts.js'
 import { describeMistake } from './describe-mistake.js'
-import { escapeMarkup } from './escape-markup.js'
+import { escapeMarkup } from '../../../base/text/escape-markup.js'
 import type { Report } from './report.js'
 
 export function junitReport(report: Report): string {

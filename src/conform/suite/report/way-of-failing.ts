@@ -3,7 +3,6 @@
  * compares the rule, the step and the failure's `code`. For reports without codes, it compares messages with zxids, ports and times masked.
  */
 import { createHash } from 'node:crypto'
-import { normalizeSpaces } from '../../../base/text/pasted-text.js'
 import type { Step } from '../case.js'
 import { earlierCodeOf } from '../oracle/failure-code.js'
 import type { Result } from '../result.js'
@@ -66,7 +65,8 @@ export const isSameText = (reported: string, text: string): boolean =>
   ascii(reported) === ascii(text) || reported === hashText(text)
 
 /** Removes apostrophes and all but printable ASCII, because PowerShell's `>` garbles other characters in a saved report. */
-export const ascii = (text: string): string => normalizeSpaces(text).replaceAll(/[^ -~]|'/g, '')
+export const ascii = (text: string): string =>
+  text.replaceAll(/[\t\p{Zs}]/gu, ' ').replaceAll(/[^ -~]|'/g, '')
 
 /** Masks strings, paths and numbers. Reports group the failures whose masked messages are equal. */
 export const outlineOf = (text: string): string =>

@@ -1,9 +1,9 @@
 /** Takes and restores snapshots through the admin server of a running server, zoospec's or Apache's. */
+import { text as readText } from 'node:stream/consumers'
 import type { IncomingMessage } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { reasonOf } from '../../storage/errors.js'
-import { readText } from '../http.js'
 import { type AdminAddress, AdminError, Exchange, type Transfer } from './admin-exchange.js'
 
 export { type AdminAddress, AdminError, type Transfer }

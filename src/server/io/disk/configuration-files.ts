@@ -5,7 +5,7 @@
 import { chmodSync, constants, copyFileSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
-import { decodeLeniently, decodeText } from '../../../base/text/decode-text.js'
+import { decodeText } from '../../../base/text/decode-text.js'
 import type { ServerConfig } from '../../config/config.js'
 import { ConfigError } from '../../config/config-error.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
@@ -90,7 +90,7 @@ export function checkStandalone(
 /** A standalone server needs no `myid`, so a missing or invalid one is no error here. */
 function readMyid(dataDir: string): bigint | undefined {
   const file = resolve(dataDir, 'myid')
-  const text = existsSync(file) ? decodeLeniently(disk.read(file)).trim() : ''
+  const text = existsSync(file) ? decodeText(disk.read(file)).trim() : ''
   return /^\d+$/.test(text) ? BigInt(text) : undefined
 }
 
@@ -147,7 +147,7 @@ class ConfigurationFolder implements ListCopies {
     this.attempt(() => {
       const dynamic = `${file}.dynamic.${versionOf(list).toString(16)}`
       replaceKeepingMode(dynamic, dynamicFileText(list))
-      const zooCfg = decodeText(readFileSync(file), file)
+      const zooCfg = decodeText(readFileSync(file))
       if (!/^\s*dynamicConfigFile/m.test(zooCfg)) backUp(file)
       replaceKeepingMode(file, withDynamicFile(zooCfg, dynamic, own))
       this.hasFirstList = false
@@ -180,7 +180,7 @@ const nextOf = (zooCfg: string): string => `${zooCfg}.dynamic.next`
 const joiningOf = (zooCfg: string): string => `${zooCfg}.joining`
 
 const readList = (file: string): EnsembleConfig | undefined =>
-  existsSync(file) ? readConfigText(decodeText(readFileSync(file), file), file) : undefined
+  existsSync(file) ? readConfigText(decodeText(readFileSync(file)), file) : undefined
 
 /** The copy gets the original's mode, so an earlier one may be read-only. */
 function backUp(zooCfg: string): void {

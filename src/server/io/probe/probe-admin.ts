@@ -1,7 +1,8 @@
 /** Asks a server for its mode by its admin server, zoospec's or Apache's. */
+import { text as readText } from 'node:stream/consumers'
 import type { ConnectionOptions } from 'node:tls'
 import { reasonOf } from '../../../base/platform/connect-first.js'
-import { createRequest, readText, sendRequest } from '../http.js'
+import { createRequest, sendRequest } from '../http.js'
 import { type Finding, notServing, parseNotServing } from './finding.js'
 
 /** @param commands the address of the commands: `http://127.0.0.1:8080/commands` @param timeout milliseconds */

@@ -68,7 +68,7 @@ const isPkcs12 = (bytes: Buffer): boolean => {
 /** The password of a store; undefined without one. */
 function passwordOf({ password, passwordPath }: StoreSettings, keys: string): string | undefined {
   if (passwordPath === null) return password ?? undefined
-  return decodeText(readFile(passwordPath, `${keys}.passwordPath`), passwordPath).replace(/\n+$/, '')
+  return decodeText(readFile(passwordPath, `${keys}.passwordPath`)).replace(/\n+$/, '')
 }
 
 function readFile(path: string, key: string): Buffer {
