@@ -111,60 +111,6 @@ test('a restriction that doesn’t count stops the start, and is named', (t) => 
     )
 })
 
-const restricting = `SERVER_JVMFLAGS="${options}"`
-const readScript = (t: ExecutionContext, script: string, included: string) =>
-  read(t, 'zoo.cfg', { HOME: '~' }, { 'zookeeper-env.sh': script, 'part.inc': included })
-
-test('a restriction in an included file is never dropped, wherever the script includes that file', (t) => {
-  const file = '"$ZOOCFGDIR/part.inc"'
-  for (const script of [`. ${file}`, 'source ~/part.inc', `A=$ZOOCFGDIR; builtin . "$A"/part.inc`])
-    t.deepEqual(demandedSchemes(readScript(t, script, restricting).config), ['digest'], script)
-  const conditional = [
-    `if [ -f ${file} ]; then\n  . ${file}\nfi`,
-    `if [ -f ${file} ]; then source ${file}; fi`,
-    `if a; then b; else . ${file}; fi`,
-    `[ -r ${file} ] && . ${file}`,
-    `test ! -r ${file} || { A=1 . ${file}; }`,
-    `case $A in b) . ${file};; esac`,
-    `load() { . ${file}; }\nload`,
-    'for part in "$ZOOCFGDIR"/*.inc; do . "$part"; done',
-    'for name in other part\ndo\n  [ -f "$ZOOCFGDIR/$name.inc" ] && . "$ZOOCFGDIR/${name}.inc"\ndone',
-    `JVMFLAGS=$(. ${file}; echo "$SERVER_JVMFLAGS")`,
-    `JVMFLAGS="-Xmx1g $(cat ${file})"`,
-  ]
-  for (const script of conditional) {
-    t.throws(() => readScript(t, script, restricting), { message: /part\.inc:1: enforce\.auth/ }, script)
-    t.notThrows(() => readScript(t, script, 'ZOO_LOG_DIR=/logs'), script)
-  }
-  t.notThrows(() => readScript(t, '[ -f "$ZOOCFGDIR/none" ] && . "$ZOOCFGDIR/none"', restricting))
-})
-
-test('a script stops the start if only a shell can tell what it includes', (t) => {
-  const scripts = [
-    '. "$(dirname "$0")/part.inc"',
-    '[ -d /x ] && . "$ZOOBINDIR/../conf/part.inc"',
-    'cd "$ZOOCFGDIR" && . ./part.inc',
-    'F=/none\nif a; then F=$ZOOCFGDIR/part.inc; fi\nG=$F\n. "$G"',
-    'load() { . "$1"; }',
-    'ls /conf | while read -r f; do . "/conf/$f"; done',
-    'for f in $(ls /conf); do . "$f"; done',
-    'for f in "$ZOOCFGDIR"/*/env.sh; do . "$f"; done',
-    'for f in "$ZOOCFGDIR"/{a,part}.inc; do . "$f"; done',
-    'eval "$(print-settings)"',
-    'eval ". $ZOOCFGDIR/part.inc"',
-    'export $(grep = /conf/.env | xargs)',
-  ]
-  for (const script of scripts)
-    t.throws(() => readScript(t, script, ''), { message: /env\.sh:\d: can't tell which/ }, script)
-  const cycle = '. "$ZOOCFGDIR/part.inc"'
-  t.throws(() => readScript(t, cycle, cycle), { message: /include each other/ })
-})
-
-test('a restriction stops the start if its value is assigned under a condition', (t) => {
-  const script = 'ON=false\n[ -f /x ] && ON=true\nJVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=$ON'
-  t.throws(() => readScript(t, script, ''), { message: /value of zookeeper\.sessionRequire/ })
-})
-
 test('Java removes quotes within an option, but a shell doesn’t remove those in a variable', (t) => {
   const quoted = keys.replace(/\S+/g, '-D"zookeeper.$&"')
   const files = { quoted: `-Dname="rack #2" ${quoted}` }

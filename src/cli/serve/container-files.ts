@@ -1,15 +1,15 @@
-/** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+/** The files beside a server's settings: `zoo.cfg`, and `myid`, as container images write it. */
+import { existsSync, readFileSync } from 'node:fs'
+import { basename, dirname, isAbsolute, join } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import { type Environment, ownNumber } from '../../server/config/environment/container-variables.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { type SourcedEnvironment, sourceScripts } from '../../server/config/environment/start-scripts.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { withOwner } from '../../server/io/disk/file-owners.js'
 import { reasonOf } from '../../server/storage/errors.js'
 import { decodeText, hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
+import { withScripts } from './start-scripts.js'
 
 const disk = new FileDisk()
 
@@ -39,70 +39,6 @@ export function readText(file: string, advice = 'name a zoo.cfg, or omit it for 
   const garbled = text.split('\n').findIndex((line) => hasInvalidBytes(line.replace(/(^|\s)#.*|^\s*!.*/, '')))
   if (garbled !== -1) throw new ConfigError(`${file}:${garbled + 1}: ${invalidBytes}`)
   return text
-}
-
-/**
- * The environment after Debian's scripts, and after `zookeeper-env.sh` and `java.env`. Throws {@link ConfigError}.
- * @param file `zoo.cfg`, if there is one
- */
-export function withScripts(environment: Environment, file: string | undefined): SourcedEnvironment {
-  const { ZOOCFGDIR, ZOO_CONF_DIR } = environment
-  const folders = [ZOOCFGDIR, file === undefined ? undefined : dirname(file), ZOO_CONF_DIR]
-  const debian = sourceFirst(environment, folders, debianScripts)
-  // Debian's script names Debian's folder, even in a copy.
-  const assigned = Object.entries(debian.environment).filter(([name]) => name !== 'ZOOCFGDIR')
-  const apache = sourceFirst({ ...environment, ...Object.fromEntries(assigned) }, folders, (folder) =>
-    ['zookeeper-env.sh', 'java.env'].map((name) => join(folder, name)),
-  )
-  // Apache's scripts don't pass JAVA_OPTS to Java.
-  const places = [...apache.places].filter(([name]) => name !== 'JAVA_OPTS')
-  return {
-    environment: { ...apache.environment, JAVA_OPTS: debian.environment['JAVA_OPTS'] },
-    warnings: [...debian.warnings, ...apache.warnings],
-    places: new Map([...debian.places, ...places]),
-  }
-}
-
-/** Debian's service reads `/etc/zookeeper/conf/environment`, then `/etc/default/zookeeper`. */
-function debianScripts(folder: string): readonly string[] {
-  const path = resolve(folder)
-  // /etc/environment is for all programs.
-  if (path === '/etc') return []
-  const isPackaged = /\/etc\/zookeeper\/[^/]+$/.test(path.replaceAll('\\', '/'))
-  return [join(folder, 'environment'), ...(isPackaged ? [join(path, '../../default/zookeeper')] : [])]
-}
-
-/** Reads the scripts of the first folder that has any. */
-function sourceFirst(
-  environment: Environment,
-  folders: readonly (string | undefined)[],
-  scriptsOf: (folder: string) => readonly string[],
-): SourcedEnvironment {
-  const folder = folders.find((each) => each && scriptsOf(each).some(isFile))
-  if (!folder) return { environment, warnings: [], places: new Map() }
-  const read = (name: string) => readText(name, 'it may restrict access, so let this user read it')
-  const scripts = scriptsOf(folder)
-    .filter(isFile)
-    .map((name) => ({ name, text: read(name) }))
-  return sourceScripts(environment, folder, scripts, {
-    read: (name) => (isFile(name) ? read(name) : undefined),
-    list: listNames,
-  })
-}
-
-function listNames(directory: string): readonly string[] {
-  try {
-    return existsSync(directory) ? readdirSync(directory).sort() : []
-  } catch (error) {
-    throw new ConfigError(
-      `${directory} can't be listed (${reasonOf(withOwner(error))}); its scripts may restrict access, so let this user read it`,
-    )
-  }
-}
-
-/** Apache's scripts read no other files either, and a pipe would never end. */
-function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true
 }
 
 /** Writes the settings of variables to `ZOO_CONF_DIR`, which gets copies of newer lists too. @returns the file, if it is written */

@@ -18,7 +18,8 @@ import {
   rejectUnusedVariables,
 } from '../../server/config/environment/unused-restrictions.js'
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
-import { readText, withScripts } from './container-files.js'
+import { readText } from './container-files.js'
+import { withScripts } from './start-scripts.js'
 import { readOptionFile, withFileValues } from './variable-files.js'
 
 interface ServerSettings extends ReadConfig {
@@ -29,7 +30,7 @@ interface ServerSettings extends ReadConfig {
 /** @param file `zoo.cfg`, if there is one. Throws {@link ConfigError}. */
 export function serverSettings(file: string | undefined, given: Environment): ServerSettings {
   const variables = withFileValues(given)
-  const { environment, places, warnings } = withScripts(variables, file)
+  const { environment, places } = withScripts(variables, file)
   const options = linesOfJavaOptions(environment, places, file, readOptionFile)
   const isOfImage = file === undefined && isConfigured(environment)
   const read: ServerSettings =
@@ -44,7 +45,7 @@ export function serverSettings(file: string | undefined, given: Environment): Se
     ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read, readIfPresent)),
     ...(file === undefined ? [] : notesOnUnusedServers(variables, read, file)),
   ]
-  return { ...read, warnings: [...warnings, ...read.warnings, ...unused] }
+  return { ...read, warnings: [...read.warnings, ...unused] }
 }
 
 /** A broker's file of options need not exist on this machine. */

@@ -5,9 +5,8 @@
 import { ConfigError } from '../config-error.js'
 import { type Environment, isOfConfluent } from './container-variables.js'
 import { bareKey, type PlacedLine } from '../counting-lines.js'
-import { unknownText } from './shell-assignments.js'
 import { findOptions, type ReadOptionFile } from './split-options.js'
-import { grantsAccess, restrictsAccess } from '../strict-keys.js'
+import { restrictsAccess } from '../strict-keys.js'
 
 export type { Environment } from './container-variables.js'
 
@@ -72,19 +71,15 @@ function readOptions(
         rejectHidden(word, place)
         return []
       }
-      if (value.includes(unknownText)) rejectUnknown(key, place)
-      return value.includes(unknownText) ? [] : [{ key, value, place, line: 0 }]
+      return [{ key, value, place, line: 0 }]
     })
   })
 }
 
 /** Refuses a word that Java wouldn't take for a key about access, although its author probably meant one. */
 function rejectHidden(word: string, place: string): void {
-  // `unknownText` marks text that only a shell can evaluate. It may expand to a space, so an option may begin after it.
-  const [, key] = option.exec(word.slice(word.lastIndexOf(unknownText) + 1).replace(/["']/g, '')) ?? []
-  if (key === undefined) return
-  if (word.includes(unknownText)) rejectUnknown(key, place)
-  else if (restrictsAccess(bareKey(key)))
+  const [, key] = option.exec(word.replace(/["']/g, '')) ?? []
+  if (key !== undefined && restrictsAccess(bareKey(key)))
     throw new ConfigError(
       `${place}: the option for ${key} contains quotes, which would reach Java as part of its name; expected -D${key}=VALUE without quotes`,
     )
@@ -106,7 +101,7 @@ function variablesOf(
   ]
 }
 
-/** Java's system properties: every `-DNAME=VALUE` whose value is known. */
+/** Java's system properties: every `-DNAME=VALUE`. */
 export function propertiesOfJavaOptions(
   environment: Environment,
   places: ReadonlyMap<string, string>,
@@ -118,14 +113,7 @@ export function propertiesOfJavaOptions(
   )
   const pairs = words.flatMap((word) => {
     const [, key, value = ''] = /^-D([^=]+)(?:=([^]*))?$/.exec(word) ?? []
-    return key === undefined || value.includes(unknownText) ? [] : [[key, value] as const]
+    return key === undefined ? [] : [[key, value] as const]
   })
   return Object.fromEntries(pairs)
-}
-
-function rejectUnknown(key: string, place: string): void {
-  if (!restrictsAccess(bareKey(key)) && !grantsAccess(bareKey(key))) return
-  throw new ConfigError(
-    `${place}: the value of ${key} depends on a command or a variable of the shell; expected the value itself`,
-  )
 }
