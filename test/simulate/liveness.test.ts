@@ -69,11 +69,11 @@ test('a schedule is refused if its liveness phase is missing, or has no healthy 
   const refuses = (changes: object, message: RegExp) =>
     t.throws(() => readSchedule(JSON.stringify({ ...calm, ...changes })), { message })
   refuses({ liveness: undefined, faults: [{ at: 0, fault: hang(3) }] }, /hungDisk needs a liveness phase/)
-  refuses({ liveness: { quorum: [1, 1], socketBuffer: 1 } }, /expected a majority of the voters/)
-  refuses({ liveness: { quorum: [1, 2] } }, /socketBuffer is undefined/)
+  refuses({ liveness: { quorum: [1, 1], socketBuffer: 1 } }, /must be a majority of the voters/)
+  refuses({ liveness: { quorum: [1, 2] } }, /socketBuffer must be .*, found nothing/)
   refuses(
     { liveness: { ...calm.liveness, timing: { tickTime: 0 } } },
-    /timing.tickTime is 0; expected 100 to/,
+    /timing.tickTime must be an integer from 100 to/,
   )
   refuses({ faults: [{ at: 25_000, fault: hang(2) }] }, /hungDisk harms the healed quorum/)
 })

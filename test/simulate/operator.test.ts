@@ -222,7 +222,7 @@ test('a schedule file keeps the acts of an operator, and refuses impossible ones
   const read = (fault: TimedFault) => readSchedule(scheduleText(scripted(3, fault)))
   for (const fault of [edit(0, 1, {}), copy(0, {})]) t.deepEqual(read(fault).faults, [fault])
   t.throws(() => read(copy(0, { from: [1] })), {
-    message: /from is \[1\]; expected a list of 2 or 3 servers/,
+    message: /from must be a list of 2 or 3 servers, found \[1\]/,
   })
   t.throws(() => read({ at: 0, fault: { type: 'overrideMembers', voters: [] } }), { message: /one or more/ })
   t.throws(() => read(edit(0, 1, { reconfigEnabled: 'yes' as never })), { message: /true or false/ })

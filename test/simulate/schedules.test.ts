@@ -49,25 +49,25 @@ const fault = (text: string) =>
   `{"seed":1,"servers":3,"observers":1,"clients":2,"duration":1000,"faults":[{"at":5,"fault":${text}}]}`
 for (const [text, said] of [
   ['{', /^not JSON/],
-  ['{"localSession":true}', /^the file has the key "localSession"; expected seed, /],
-  [fault('{}').replace('"at"', '"for":1,"at"'), /^faults\[0\] has the key "for"; expected at, fault/],
-  [fault('{} ').replace('{', '{"overload":"true",'), /^"overload" is "true"; expected true or false/],
-  ['[]', /^the file is \[\]; expected an object/],
-  ['{"seed":-1}', /^"seed" is -1; expected a whole number of 0 or more/],
-  ['{"seed":1,"servers":3,"observers":0,"clients":1,"duration":9}', /^"faults" is missing/],
-  [
-    fault('{"type":"crush"}'),
-    /^faults\[0\]\.fault\.type is "crush"; expected one of crash, powerLoss, crashAtDisk/,
-  ],
+  ['{"localSession":true}', /^the file has no field localSession; .*did you mean localSessions/],
+  [fault('{}').replace('"at"', '"for":1,"at"'), /^faults\[0\] has no field for; its fields are at, fault/],
+  [fault('{} ').replace('{', '{"overload":"true",'), /^overload must be true or false, found "true"/],
+  ['[]', /^the file must be an object, found \[\]/],
+  ['{"seed":-1}', /^seed must be an integer of 0 or more, found -1/],
+  ['{"seed":1,"servers":3,"observers":0,"clients":1,"duration":9}', /^faults must be a list, found nothing/],
+  [fault('{"type":"crush"}'), /^faults\[0\]\.fault\.type must be one of crash, powerLoss, .*, found "crush"/],
   [
     fault('{"type":"crash","sid":5,"kind":"kill","for":1}'),
-    /^faults\[0\]\.fault\.sid is 5; expected a server, 1 to 4/,
+    /^faults\[0\]\.fault\.sid must be a server from 1 to 4, found 5/,
   ],
   [
     fault('{"type":"crash","sid":1,"kind":"gone","for":1}'),
-    /kind is "gone"; expected one of kill, ordered, scattered/,
+    /kind must be one of kill, ordered, scattered, found "gone"/,
   ],
-  [fault('{"type":"reset","a":1,"b":2,"c":3}'), /^faults\[0\]\.fault\.c is not a field of reset/],
+  [
+    fault('{"type":"reset","a":1,"b":2,"c":3}'),
+    /^faults\[0\]\.fault has no field c; its fields are type, a, b/,
+  ],
   [fault('{"type":"wipe","sid":2,"for":10}'), /server 2 votes, .*; expected an observer/],
 ] as const)
   test(`a schedule file with a mistake: ${text.slice(-40)}`, (t) => {

@@ -59,13 +59,16 @@ test('a schedule with wrong settings is refused with their place', (t) => {
     [{ settings: { dataLogDir: '/other' } }, /expected \/log$/],
     [{ settings: { 'group.1': '1:2' } }, /server 3 is in no group/],
     [{ settings: { 'group.1': '1:2:3' }, faults: at({ type: 'loseConfig', sid: 1, for: 1 }) }, /with groups/],
-    [{ memberSettings: {} }, /^"memberSettings" is invalid/],
+    [{ memberSettings: {} }, /^memberSettings must be a list/],
     [{ memberSettings: [{}, { skipACL: 'yes' }] }, /^memberSettings\[1\] has the key skipACL/],
     [
       { faults: at({ ...crash, settings: { dataLogDir: '/log' } }) },
       /^faults\[0\]\.fault\.settings has the key/,
     ],
-    [{ faults: at({ type: 'fullDisk', sid: 1, files: 'some', for: 1 }) }, /expected one of all, log, data$/],
+    [
+      { faults: at({ type: 'fullDisk', sid: 1, files: 'some', for: 1 }) },
+      /must be one of all, log, data, found/,
+    ],
   ] as const)
     t.throws(() => readSchedule(JSON.stringify({ seed: 1, ...size, faults: [], ...more })), {
       instanceOf: ScheduleError,

@@ -159,11 +159,11 @@ const wrongJson: readonly (readonly [what: string, change: object | string, mess
   [
     'another format',
     { format: 'zoospec-counterexample/3' },
-    /format must be "zoospec-counterexample\/2" \(it is "/,
+    /format must be "zoospec-counterexample\/2", found "/,
   ],
   ['no model', { request: { bounds: {} } }, /request\.model must be text/],
   ['no steps', { steps: 3 }, /steps must be a list/],
-  ['a field that nothing has', { stps: [] }, /the file has no stps; did you mean steps\?/],
+  ['a field that nothing has', { stps: [] }, /the file has no field stps; .*did you mean steps\?/],
   ['a step without an action', { steps: [{ text: 'a' }] }, /steps\[0\]\.action must be given/],
   [
     'a violation of no kind',

@@ -16,7 +16,7 @@ import { changed } from '../../../spec/tree/znode-map.js'
 import { type NewRequest, provide, type Variant } from '../../../spec/variants/index.js'
 import { ErrorCode, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
 import { findUntested } from '../../../src/check/coverage/untested-parts.js'
-import { checkAdditions } from '../../../src/check/io/variant-additions.js'
+import { checkVariant } from '../../../src/check/io/variant-shape.js'
 import { isComparison } from '../../../src/check/model/model.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import {
@@ -330,17 +330,14 @@ test('an evaluation that breaks its contract fails', (t) => {
 
 test('wrong requests and samples are refused by their field', (t) => {
   const mine = adding(remove).requests!['mine']
-  const refuse = (field: string): never => {
-    throw new Error(field)
-  }
   for (const [fields, message] of [
-    [{ requests: { delete: mine } }, 'each key of requests'],
-    [{ requests: { mine: { ...mine, samples: [] } } }, 'requests.mine.samples'],
-    [{ requests: { mine: { ...mine, evaluate: undefined } } }, 'requests.mine.evaluate'],
-    [{ samples: { acls: openAcl } }, 'samples.acls'],
-    [{ samples: { path: ['/z'] } }, 'each field of samples'],
+    [{ requests: { delete: mine } }, /requests.delete must be a name that the spec doesn't have/],
+    [{ requests: { mine: { ...mine, samples: [] } } }, /requests.mine.samples must be/],
+    [{ requests: { mine: { ...mine, evaluate: undefined } } }, /requests.mine.evaluate must be/],
+    [{ samples: { acls: openAcl } }, /samples.acls\[0\] must be a list/],
+    [{ samples: { path: ['/z'] } }, /samples has no field path;/],
   ] as const)
-    t.throws(() => checkAdditions(fields, refuse), { message })
+    t.throws(() => checkVariant({ ...variantWith({}), ...fields }, 'own.ts'), { message })
 })
 
 test('the service checks a change of each subsystem, unless --model names another model', (t) => {

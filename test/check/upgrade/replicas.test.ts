@@ -172,10 +172,13 @@ test('WIRE-41: an old follower refuses a new write, unless it forwards unknown r
 
 for (const [field, message] of [
   ['transactions: { setData2: true }', /transactions.setData2 must be false, or a function/],
-  ['transactions: { setData: false }', /a type that the spec doesn't have/],
-  ["unknown: { forwarded: 'skip' }", /unknown.forwarded must be 'ignore' or 'refuse'/],
-  ["unknown: { packet: 'ignore' }", /each field of unknown must be one of/],
-  ["requests: { peek: { kind: 'read', samples: [{}], transaction: 'new' } }", /absent for a read/],
+  ['transactions: { setData: false }', /a name that the spec doesn't have/],
+  ["unknown: { forwarded: 'skip' }", /unknown.forwarded must be one of ignore, refuse/],
+  ["unknown: { packet: 'ignore' }", /unknown has no field packet/],
+  [
+    "requests: { peek: { kind: 'read', samples: [{}], evaluate() {}, transaction: 'new' } }",
+    /absent for a read/,
+  ],
 ] as const)
   test(`a variant with ${field} is refused`, async (t) => {
     const source = `export const variant = { id: 'a', title: 'a', forbidden: [], bounds: {}, machines: {}, ${field} }`

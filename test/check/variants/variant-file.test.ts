@@ -80,7 +80,7 @@ const broken: readonly (readonly [what: string, text: string, message: RegExp])[
   ['name', "import { ptch } from 'zoospec/variant'\nptch()\n", /does not provide an export named 'ptch'/],
   ['throws', '\nnull.x\n', /x\.ts:2:6: TypeError: /],
   ['export', 'export const varient = {}\n', /expected export const variant = .*; found exports varient/],
-  ['field', made('', 'bound: {}'), /a variant has no field bound; its fields are .*did you mean bounds\?/],
+  ['field', made('', 'bound: {}'), /variant has no field bound; its fields are .*did you mean bounds\?/],
   ['id', made('', "id: 'Not a name'"), /id must be lower-case words.*, found "Not a name"/],
   ['bounds', made('', 'bounds: { servers: [] }'), /bounds\.servers must be a number.*, found \[\]/],
   [

@@ -237,7 +237,10 @@ test('a file that is no report of a complete run of the suite is refused', (t) =
   refused(file(report([other]).text), /is no JSON/)
   refused(file(report([other], ['--json']).text.slice(0, 200)), /is no JSON/)
   refused(file('null'), /has no verdict and results/)
-  refused(file('{"verdict":"conformant","results":[7]}'), /is damaged: result 1/)
+  refused(
+    file('{"verdict":"conformant","results":[7]}'),
+    /is damaged: result 1: it must be an object, found 7/,
+  )
   refused(baseline(t, [fails(must)], { isPartial: true }), /is of an interrupted run/)
   refused(baseline(t, [fails(must), isSkipped(should, interrupted)]), /is of an interrupted run/)
   refused(baseline(t, [lacking]), /has no case that ran/)

@@ -1,6 +1,8 @@
 /** Parses the JSON report of a conformance run for `--baseline`, in the format of this release or an earlier one. */
+import * as v from 'valibot'
+import { anyObject, checkShape, someFields } from '../../../base/text/check-shape.js'
 import { type Choice, interrupted, type Result, type Suite, suites } from '../result.js'
-import type { Behaviours, BehavioursBySuite } from './behaviours.js'
+import type { BehavioursBySuite } from './behaviours.js'
 import { inferEdition } from './editions.js'
 import type { Failure } from './way-of-failing.js'
 
@@ -61,11 +63,61 @@ type Fields = Readonly<Record<string, unknown>>
 
 const expected = 'expected what a run of zoospec conform prints with --json'
 
+const text = v.optional(v.string())
+const toggle = v.optional(v.boolean(), false)
+const listOf = <Item extends v.GenericSchema>(item: Item) => v.optional(v.array(item), [])
+const suite = v.optional(v.picklist(suites))
+const choices = listOf(someFields({ rule: v.string(), text: v.string() }))
+
+const failureFields = {
+  rule: v.string(),
+  why: v.string(),
+  code: text,
+  allowed: listOf(v.string()),
+  cause: text,
+  step: text,
+  line: v.optional(v.number()),
+  isDetail: v.optional(v.boolean()),
+  laterLines: listOf(v.number()),
+  isIntermittent: toggle,
+}
+
+const resultShape = someFields({
+  suite,
+  name: v.string(),
+  outcome: v.picklist(['kept', 'broken', 'skipped']),
+  further: v.optional(v.array(someFields(failureFields))),
+  why: text,
+  omitted: listOf(v.string()),
+  choices,
+})
+
+const reportShape = someFields({
+  results: v.array(v.unknown()),
+  variant: v.optional(someFields({ id: v.string() })),
+  isPartial: toggle,
+  target: v.optional(anyObject(), {}),
+  choices,
+  behaviours: v.optional(v.record(v.string(), v.record(v.string(), v.union([v.boolean(), v.number()])))),
+  classes: listOf(anyObject()),
+  outages: listOf(someFields({ isPermanent: toggle, cases: listOf(v.string()) })),
+  intermittent: listOf(someFields({ ...failureFields, suite, why: text, cause: v.string() })),
+})
+
+/** @param within the part of the report that the value is */
+const read = <Schema extends v.GenericSchema>(schema: Schema, value: unknown, within = '') =>
+  checkShape(
+    schema,
+    value,
+    'it',
+    (message) => new UnusableBaseline(`is damaged: ${within}${message}; ${expected}`),
+  )
+
 /** Throws {@link UnusableBaseline}, also for a run that was interrupted or ran nothing. */
-export function parseEarlierRun(text: string): EarlierRun {
-  if (text.trim() === '')
+export function parseEarlierRun(json: string): EarlierRun {
+  if (json.trim() === '')
     throw new UnusableBaseline(`is empty; ${expected}. Don't redirect a run's output to its own baseline`)
-  const values = parseValues(text)
+  const values = parseValues(json)
   const [report = {}] = values
   // Only the output of `conform peer --real` has the key `matched`.
   const run = 'matched' in report ? parseScenarios(values) : parseReport(report)
@@ -75,9 +127,9 @@ export function parseEarlierRun(text: string): EarlierRun {
 }
 
 /** One object, or one a line, as `--real` prints them. */
-function parseValues(text: string): readonly Fields[] {
-  const lines = text.trim().split('\n')
-  const texts = lines.every((line) => /^\{.*\}\s*$/.test(line)) ? lines : [text]
+function parseValues(json: string): readonly Fields[] {
+  const lines = json.trim().split('\n')
+  const texts = lines.every((line) => /^\{.*\}\s*$/.test(line)) ? lines : [json]
   try {
     return texts.map((each) => fieldsOf(JSON.parse(each)))
   } catch (error) {
@@ -85,40 +137,31 @@ function parseValues(text: string): readonly Fields[] {
   }
 }
 
-function parseReport(report: Fields): EarlierRun {
-  const { verdict, variant, isPartial, target, results, choices, behaviours } = report
-  if (!Array.isArray(results) || typeof verdict !== 'string')
+function parseReport(fields: Fields): EarlierRun {
+  if (!('results' in fields && 'verdict' in fields))
     throw new UnusableBaseline(`has no verdict and results; ${expected}`)
-  const entries = results.map(fieldsOf)
-  if (isPartial === true || entries.some(({ why }) => why === interrupted)) throw unfinished()
-  const usual = suiteOf(fieldsOf(target))
-  const isFirstFormat = behaviours === undefined && entries.every(({ code }) => code === undefined)
+  const { target, behaviours, ...report } = read(reportShape, fields)
+  const results = report.results.map((entry, at) => parseResult(entry, at, suiteOf(target)))
+  if (report.isPartial || results.some(({ why }) => why === interrupted)) throw unfinished()
+  const isFirstFormat =
+    behaviours === undefined && results.every(({ failure }) => failure?.code === undefined)
+  const exact = report.classes.find((each) => each['class'] === 'Exact')
   return {
-    results: entries.map((entry, at) => ({ ...parseResult({ suite: usual, ...entry }, at), isFirstFormat })),
-    edition: inferEdition(report, isFirstFormat),
-    isSelectedByClass: isSelectedByClass(report),
-    choices: parseChoices(choices),
-    hasProbed: fieldsOf(target)['hasProbed'] === true,
-    outages: listOf(report['outages'])
-      .map(fieldsOf)
-      .map((each) => ({
-        isPermanent: each['isPermanent'] === true,
-        cases: listOf(each['cases']).map(String),
-      })),
-    intermittent: listOf(report['intermittent']).map(fieldsOf).flatMap(parseIntermittent),
-    variant: textOf(fieldsOf(variant)['id']),
-    behaviours: Object.fromEntries(
-      suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),
-    ),
+    results: results.map((each) => ({ ...each, isFirstFormat })),
+    edition: inferEdition(fields, isFirstFormat),
+    // Up to edition 6, such a run had no case of the class Exact.
+    isSelectedByClass: inferEdition(fields, false) <= 6 && exact?.['cases'] === 0,
+    choices: report.choices,
+    hasProbed: target['hasProbed'] === true,
+    outages: report.outages,
+    intermittent: report.intermittent.map((each) => ({
+      ...each,
+      suite: each.suite,
+      why: each.why ?? each.cause,
+    })),
+    variant: report.variant?.id,
+    behaviours: Object.fromEntries(suites.map((each) => [each, behaviours?.[each] ?? {}])),
   }
-}
-
-/** Up to edition 6, such a run had no case of the class Exact. */
-function isSelectedByClass(report: Fields): boolean {
-  const exact = listOf(report['classes'])
-    .map(fieldsOf)
-    .find((each) => each['class'] === 'Exact')
-  return inferEdition(report, false) <= 6 && exact?.['cases'] === 0
 }
 
 /** Infers the suite from the fields of the report's target, because earlier releases don't name it. */
@@ -135,67 +178,19 @@ function parseScenarios(lines: readonly Fields[]): EarlierRun {
   if (lines.at(-1)!['scenariosLeft'] !== 0) throw unfinished()
   const results = lines.map(({ name, broken }, at) => {
     const { rule, code, found: why } = fieldsOf(broken)
-    return parseResult(
-      { suite: 'real', name, outcome: broken === null ? 'kept' : 'broken', rule, code, why },
-      at,
-    )
+    return parseResult({ name, outcome: broken === null ? 'kept' : 'broken', rule, code, why }, at, 'real')
   })
   return { results, edition: inferEdition(lines[0]!, true), choices: [] }
 }
 
-function parseResult(entry: Fields, at: number): EarlierResult {
-  const { name } = entry
-  const suite = suites.find((each) => each === entry['suite'])
-  const outcome = (['kept', 'broken', 'skipped'] as const).find((each) => each === entry['outcome'])
-  const failure = outcome === 'broken' ? parseFailure(entry) : undefined
-  if (typeof name !== 'string' || !suite || !outcome || (outcome === 'broken' && !failure))
-    throw new UnusableBaseline(
-      `is damaged: result ${at + 1} lacks its name, suite, outcome or rule; ${expected}`,
-    )
-  const further =
-    'further' in entry
-      ? listOf(entry['further']).flatMap((each) => parseFailure(fieldsOf(each)) ?? [])
-      : undefined
-  const omitted = listOf(entry['omitted']).map(String)
-  const why = textOf(entry['why'])
-  return { suite, name, outcome, failure, further, why, omitted, choices: parseChoices(entry['choices']) }
+function parseResult(entry: unknown, at: number, usualSuite: Suite): EarlierResult {
+  const within = `result ${at + 1}: `
+  const result = read(resultShape, entry, within)
+  const failure = result.outcome === 'broken' ? read(someFields(failureFields), entry, within) : undefined
+  return { ...result, suite: result.suite ?? usualSuite, failure }
 }
-
-function parseIntermittent(entry: Fields): readonly IntermittentFailure[] {
-  const failure = parseFailure({ why: entry['cause'], ...entry })
-  return failure ? [{ ...failure, suite: suites.find((each) => each === entry['suite']) }] : []
-}
-
-function parseFailure(entry: Fields): Failure | undefined {
-  const { rule, code, why, allowed, cause, step, line, isDetail } = entry
-  if (typeof rule !== 'string' || typeof why !== 'string') return undefined
-  return {
-    rule,
-    code: textOf(code),
-    why,
-    allowed: listOf(allowed).map(String),
-    cause: textOf(cause),
-    step: textOf(step),
-    line: typeof line === 'number' ? line : undefined,
-    isDetail: typeof isDetail === 'boolean' ? isDetail : undefined,
-    laterLines: listOf(entry['laterLines']).map(Number),
-    isIntermittent: entry['isIntermittent'] === true,
-  }
-}
-
-const parseChoices = (value: unknown): readonly Choice[] =>
-  listOf(value)
-    .map(fieldsOf)
-    .map(({ rule, text }) => ({ rule: String(rule), text: String(text) }))
-
-const parseBehaviours = (value: unknown): Behaviours =>
-  Object.fromEntries(
-    Object.entries(fieldsOf(value)).filter(([, each]) => ['boolean', 'number'].includes(typeof each)),
-  )
 
 const unfinished = () =>
   new UnusableBaseline('is of an interrupted run; expected the report of a complete one')
 
 const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? { ...value } : {})
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
-const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
