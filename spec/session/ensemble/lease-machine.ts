@@ -35,10 +35,6 @@ export interface LeaseInput {
   readonly stopsOnDisconnect: boolean
 }
 
-/** The type of a field that programs may omit, but may also read without checking for undefined. Only `any` allows both. */
-// oxlint-disable-next-line typescript/no-explicit-any
-type DefaultArgument = any
-
 export interface LeaseContext extends LeaseInput {
   /** The time until the lease ends. */
   readonly left: number
@@ -49,18 +45,15 @@ export interface LeaseContext extends LeaseInput {
   readonly promised: number
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number
-  /**
-   * The time since the client sent R, the newest handshake or request whose response it has waited for. It defaults to
-   * `quiet`.
-   */
-  readonly age?: DefaultArgument
+  /** The time since the client sent R, the newest handshake or request whose response it has waited for. */
+  readonly age: number
   /**
    * The time until the leader has certainly asked the follower for a report that covers the request R (see `age`). The
-   * countdown starts when R's response arrives. It defaults to 0.
+   * countdown starts when R's response arrives.
    */
-  readonly reportIn?: DefaultArgument
-  /** Whether the application holds a lock, or waits for its lease. Default: true. */
-  readonly isHeld?: DefaultArgument
+  readonly reportIn: number
+  /** Whether the application holds a lock, or waits for its lease. */
+  readonly isHeld: boolean
 }
 
 export interface LeaseEvent {
@@ -91,14 +84,14 @@ export const leaseMachine = setup({
   types: { context: {} as LeaseContext, events: {} as LeaseEvent, input: {} as LeaseInput },
   guards: {
     isDue: when(({ quiet, timeout }) => quiet >= thirds(1, timeout)),
-    isHeld: when(({ isHeld = true }) => isHeld),
-    isReleased: when(({ isHeld = true }) => !isHeld),
-    mayRenew: when(({ isHeld = true, reportIn = 0 }) => isHeld && reportIn === 0),
+    isHeld: when(({ isHeld }) => isHeld),
+    isReleased: when(({ isHeld }) => !isHeld),
+    mayRenew: when(({ isHeld, reportIn }) => isHeld && reportIn === 0),
     trustsAnyAnswer: when(({ trustsAnyAnswer }) => trustsAnyAnswer),
     stopsOnDisconnect: when(({ stopsOnDisconnect }) => stopsOnDisconnect),
   },
   actions: {
-    countDown: does(({ left, promised, quiet, age = quiet, reportIn = 0, timeout }) => ({
+    countDown: does(({ left, promised, quiet, age, reportIn, timeout }) => ({
       left: Math.max(0, left - 1),
       promised: Math.max(0, promised - 1),
       quiet: Math.min(timeout, quiet + 1),
@@ -113,7 +106,7 @@ export const leaseMachine = setup({
     })),
     // A renewal by a sync and a write gives the entire timeout, counted from the sending of the previous request (R above),
     // because the two responses show that the leader knows of that request.
-    countFromLastRequest: does(({ timeout, quiet, age = quiet }) => ({ promised: timeout - age })),
+    countFromLastRequest: does(({ timeout, age }) => ({ promised: timeout - age })),
     startAge: assign({ age: 0, reportIn: 0 }),
     // Rounded down, so that the wait is never longer than the real one.
     awaitReport: does(({ timeout }) => ({ reportIn: Math.floor(timeout / 4) })),
