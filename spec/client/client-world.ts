@@ -115,7 +115,7 @@ export function stepsOf(
   steps.push({ kind: 'ask', isWrite: true }, { kind: 'ask', isWrite: false })
   // The application can't tell whether its request was sent.
   const pending = context.sent.filter(({ number }) => context.outcomes[number] === undefined)
-  for (const { number } of [...context.waiting, ...pending]) steps.push({ kind: 'cancel', number })
+  for (const { number } of [...pending, ...context.waiting]) steps.push({ kind: 'cancel', number })
   if (handles({ type: 'CLOSE' })) steps.push({ kind: 'close' })
   if (handles({ type: 'ATTEMPT' })) steps.push({ kind: 'attempt' })
   // CLIENT-85: the timeout is taken to be longer than a write is in flight. The session itself may still exist.

@@ -10,7 +10,6 @@ export const findLeftover = ({ event }: AnswerInput): string | null =>
     : null
 
 export const withdrawalGuards = {
-  hasNumbers: ({ event }: AnswerInput) => !('isExhausted' in event),
   isExhausted: ({ event }: AnswerInput) => 'isExhausted' in event,
   hasLeftover: (heard: AnswerInput) => findLeftover(heard) !== null,
 }

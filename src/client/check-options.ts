@@ -1,6 +1,6 @@
 /** Validates the options of the client's API calls at run time, so that a misspelled name or a wrong type throws instead of being ignored. */
 import { closest } from '../base/text/nearest-name.js'
-import type { Call } from './client-types.js'
+import type { Acl, Call } from './client-types.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** An option's values: `is` accepts them, and `text` completes "it is ...". */
@@ -10,14 +10,7 @@ export interface OptionKind {
 }
 
 /** The options of a call, by name. */
-export type Options = Readonly<Record<string, OptionKind>> & { readonly [isOpen]?: true }
-
-const isOpen = Symbol('isOpen')
-
-/**
- * Makes a set of options open: unknown fields, and arguments that are no object, pass. Only near misses of a name are refused.
- */
-export const amongOthers = (known: Options): Options => ({ ...known, [isOpen]: true })
+export type Options = Readonly<Record<string, OptionKind>>
 
 /** A TTL has 40 bits. */
 const highestTtl = 0xff_ffff_ffff
@@ -43,29 +36,37 @@ const ttl: OptionKind = {
   is: (value) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= highestTtl,
 }
 
-/** Its entries are checked with the request. */
-const acl: OptionKind = { text: 'a list', is: () => true }
+const isAclEntry = (entry: Partial<Acl> | null): boolean =>
+  Number.isInteger(entry?.perms) &&
+  typeof entry?.id?.scheme === 'string' &&
+  entry.id.scheme !== '' &&
+  entry.id.id !== undefined
+
+export const acl: OptionKind = {
+  text: "a list, such as [{ perms: 31, id: { scheme: 'auth', id: '' } }]",
+  is: (value) => Array.isArray(value) && value.every(isAclEntry),
+}
 
 export const callOptions: Options = { signal }
 export const retryOptions: Options = { idempotent: flag, signal }
-export const waitOptions = amongOthers(callOptions)
-export const watchOptions = amongOthers({ recursive: flag, signal })
+export const watchOptions: Options = { recursive: flag, signal }
 export const versionedOptions: Options = { version, signal }
 export const deletionOptions: Options = { version, recursive: flag, signal }
-const modes = { ephemeral: flag, sequential: flag, container: flag, ttl, acl }
-export const creationOptions: Options = { ...modes, parents: flag, signal }
-/** A create in a `multi` has no `parents`: each parent needs its own part. Its `signal` is accepted, but has no effect. */
-export const partCreationOptions: Options = { ...modes, signal }
-/** Callbacks get null for "no error", and the name of a process's signal in a field `signal`. */
-const endingOptions = amongOthers({
-  signal: { ...signal, is: (value) => signal.is(value) || value === null || typeof value === 'string' },
-})
+/** A create in a `multi` has no `parents`: each parent needs its own part. */
+export const partCreationOptions: Options = { ephemeral: flag, sequential: flag, container: flag, ttl, acl }
+export const creationOptions: Options = { ...partCreationOptions, parents: flag, signal }
 
-/** The options of `release` and `leave`, which programs also use as callbacks and as handlers of signals. */
+/**
+ * The options of `release` and `leave`. Programs also use these as callbacks, which get any value, and a refusal would keep the
+ * resource held. So only a misplaced or misspelled signal is refused.
+ */
 export function endingCall(operation: string, path: string | undefined, argument: unknown): Call {
-  const options = (argument ?? {}) as Call
-  checkOptions(operation, path, options, endingOptions)
-  return options.signal instanceof AbortSignal ? { signal: options.signal } : {}
+  const options = Object(argument) as Call
+  if (options.signal instanceof AbortSignal) return { signal: options.signal }
+  const isMisspelled = Object.keys(options).some((name) => name !== 'signal' && closest(name, ['signal'], 2))
+  if (isMisspelled || options instanceof AbortSignal || typeof options.signal === 'number')
+    checkOptions(operation, path, options, callOptions)
+  return {}
 }
 
 /** @throws ZooKeeperError that names the option, or says that options are an object */
@@ -84,21 +85,15 @@ export function optionProblem(options: unknown, known: Options): string | undefi
   const names = Object.keys(known)
   if (options instanceof AbortSignal) return 'options are an object, such as { signal }'
   if (typeof options !== 'object' || options === null)
-    return known[isOpen] && options !== null ? undefined : `options are an object, such as { ${names[0]!} }`
+    return `options are an object, such as { ${names[0]!} }`
   for (const [name, value] of Object.entries(options)) {
+    if (value === undefined) continue
     const kind = Object.hasOwn(known, name) ? known[name] : undefined
-    if (kind === undefined) {
-      if (known[isOpen] && !names.some((each) => !(each in options) && isMisspelling(name, each))) continue
-      return `there is no option ${name}; there are ${names.join(', ')}`
-    }
-    if (value !== undefined && !kind.is(value)) return `${name} is ${kind.text}, not ${shown(value)}`
+    if (kind === undefined) return `there is no option ${name}; there are ${names.join(', ')}`
+    if (!kind.is(value)) return `${name} is ${kind.text}, not ${shown(value)}`
   }
   return undefined
 }
-
-/** Short names allow an edit distance of 1 only: 2 would make `path` a misspelling of `auth`. */
-const isMisspelling = (name: string, option: string): boolean =>
-  closest(name.replaceAll(/[-_]/g, ''), [option], option.length < 8 ? 1 : 2) !== undefined
 
 /** Formats a value for an error message. An object's content is left out, because it may have secrets. */
 export function shown(value: unknown): string {

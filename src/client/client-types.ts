@@ -28,12 +28,14 @@ export interface ConnectOptions extends Call {
   readonly readOnly?: boolean
   /** Whether the process lives until the client is closed, as for one that leads or waits for work; false by default. */
   readonly keepProcessAlive?: boolean
-  /** Whether only a quorum renews the lease of a lock, at three writes per timeout; true by default. Otherwise any answer does. */
+  /** Whether only a quorum renews the lease of the session and its locks, at about five writes per timeout; true by default. Otherwise any answer does. */
   readonly quorumLease?: boolean
   /** Identities for access control lists, such as `{ scheme: 'digest', credentials: 'user:password' }`. */
   readonly auth?: readonly { readonly scheme: string; readonly credentials: Data }[]
   /** The longest request that the servers take, in bytes: their `jute.maxbuffer`; 1,048,575 by default. */
   readonly maxBuffer?: number
+  /** The ACL of the znodes that recipes create; by default that of each znode's parent. */
+  readonly recipeAcl?: readonly Acl[]
   /** A session to continue, of another client that is gone. */
   readonly session?: { readonly id: SessionId; readonly password: Uint8Array }
 }
@@ -57,11 +59,14 @@ export interface Session {
    * request. If the whole ensemble was down, the session can still continue.
    */
   readonly gone: AbortSignal
-  /** For work that must stop before the session can end. */
+  /**
+   * For work that must stop before the session can end. It is the lease that locks use. The client renews it from the first use
+   * of this property on, so read it right after `connect`. After a gap, the property returns a new lease.
+   */
   readonly lease: Lease
 }
 
-/** How long the client can be certain that its session exists. It renews its lease with each answer of a server. */
+/** How long the client can be certain that its session exists. Only a write that a quorum commits renews it. */
 export interface Lease {
   /** Aborts before the session can have ended, unless the process is paused. */
   readonly signal: AbortSignal

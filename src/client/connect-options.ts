@@ -1,6 +1,6 @@
-/** Validates the options of `connect`, which are often part of a program's whole configuration. */
+/** Validates the options of `connect`. */
 import { isBytes } from '../base/collections/copy-bytes.js'
-import { amongOthers, flag, optionProblem, type OptionKind, signal } from './check-options.js'
+import { acl, flag, optionProblem, type OptionKind, type Options, signal } from './check-options.js'
 
 const object: OptionKind = {
   text: 'an object',
@@ -34,7 +34,7 @@ const session: OptionKind = {
   },
 }
 
-const known = amongOthers({
+const known: Options = {
   signal,
   sessionTimeout: wholeNumber('milliseconds'),
   readOnly: flag,
@@ -47,10 +47,11 @@ const known = amongOthers({
   tls: { ...object, is: (value) => value === true || object.is(value) },
   maxBuffer: wholeNumber('bytes'),
   session,
-})
+  recipeAcl: acl,
+}
 
 /** The same options. @throws TypeError that names the one that can't be read */
-export function checkedOptions<Options>(options: Options): Options {
+export function checkedOptions<Given>(options: Given): Given {
   const problem = optionProblem(options, known)
   if (problem !== undefined) throw new TypeError(`connect: ${problem}`)
   return options

@@ -4,10 +4,10 @@ import { isBytes } from '../base/collections/copy-bytes.js'
 import { pathProblem } from '../core/tree/paths.js'
 import type { Acl, Creation, Data, Operation } from './client-types.js'
 import {
+  acl as aclKind,
   checkOptions,
   creationOptions,
   type Options,
-  amongOthers,
   type OptionKind,
   optionProblem,
   partCreationOptions,
@@ -45,11 +45,8 @@ export function bytesOf(data: Data, operation: string, path: string): Uint8Array
 }
 
 export function aclOf(acl: readonly Acl[], operation: string, path: string): readonly Acl[] {
-  const isEntry = ({ perms, id }: Acl): boolean =>
-    Number.isInteger(perms) && typeof id?.scheme === 'string' && id.scheme !== '' && id.id !== undefined
-  if (Array.isArray(acl) && acl.every((entry) => entry !== null && isEntry(entry))) return acl
-  const hint = "an acl is a list, such as [{ perms: 31, id: { scheme: 'auth', id: '' } }]"
-  throw new ZooKeeperError('BadArguments', operation, { path, hint })
+  if (aclKind.is(acl)) return acl
+  throw new ZooKeeperError('BadArguments', operation, { path, hint: `an acl is ${aclKind.text}` })
 }
 
 export function creationOf(
@@ -69,7 +66,7 @@ export function creationOf(
   const fields = {
     path: absolute(path, chroot, 'create', sequential),
     data: bytesOf(data, 'create', path),
-    acl: aclOf(acl, 'create', path),
+    acl,
   }
   if (container) return { op: 'createContainer', ...fields, flags: CreateMode.container } as const
   if (ttl !== undefined)
@@ -88,15 +85,12 @@ export function creationOf(
 const later: OptionKind = { text: '', is: () => true }
 
 type Kind = 'create' | 'setData' | 'delete' | 'check'
-/**
- * The fields of each kind of part, such as `{ delete: '/a', version: 3 }`. `amongOthers` permits the application's own fields
- * too.
- */
+/** The fields of each kind of part, such as `{ delete: '/a', version: 3 }`. */
 const known: Readonly<Record<Kind, Options>> = {
-  create: amongOthers({ create: later, data: later, options: later }),
-  setData: amongOthers({ setData: later, data: later, version }),
-  delete: amongOthers({ delete: later, version }),
-  check: amongOthers({ check: later, version }),
+  create: { create: later, data: later, options: later },
+  setData: { setData: later, data: later, version },
+  delete: { delete: later, version },
+  check: { check: later, version },
 }
 const kinds = Object.keys(known) as readonly Kind[]
 
@@ -118,25 +112,20 @@ export function partOf(operation: Operation, chroot: string): MultiOp {
     : { op, path, version }
 }
 
-/** A part may have fields of the program's own. @returns its operation */
+/** @returns the part's operation */
 function checkPart(operation: unknown): Kind {
   const refuse = (hint: string): never => {
     throw new ZooKeeperError('BadArguments', 'multi', { hint })
   }
   const part = Object(operation) as Readonly<Record<string, unknown>>
   const names = Object.keys(part)
-  // A field such as `check: true` names no path, so it is the program's own.
-  const named = kinds.filter((each) => typeof part[each] === 'string')
+  const named = kinds.filter((each) => part[each] !== undefined)
   if (named.length > 1) refuse(`each part is one operation, not ${named.join(' and ')}`)
   const kind =
-    named[0] ??
-    kinds.find((each) => each in part) ??
-    refuse(`each part is a create, setData, delete or check, not ${names[0] ?? 'empty'}`)
-  const misplaced = names.find((name) => name !== 'signal' && Object.hasOwn(partCreationOptions, name))
+    named[0] ?? refuse(`each part is a create, setData, delete or check, not ${names[0] ?? 'empty'}`)
+  const misplaced = names.find((name) => Object.hasOwn(partCreationOptions, name))
   if (kind === 'create' && misplaced !== undefined)
     refuse(`${misplaced} belongs in options: { create: PATH, options: { ${misplaced}: ... } }`)
-  if (kind !== 'create' && 'version' in Object(part['options']))
-    refuse(`${kind}: there is no option options; version belongs beside the path`)
   const problem = optionProblem(part, known[kind])
   return problem === undefined ? kind : refuse(`${kind}: ${problem}`)
 }

@@ -1,5 +1,5 @@
 /** The state that all `Client` objects of one session share. `Client.at` creates further ones, which differ only in their chroot. */
-import type { ClientState } from './client-types.js'
+import type { Acl, ClientState } from './client-types.js'
 import type { ChangeSignal } from './watches/latest.js'
 import type { OwnEphemerals } from './session/own-ephemerals.js'
 import type { SharedFolders } from './recipes/shared-folders.js'
@@ -15,6 +15,8 @@ export interface SharedSession {
   readonly ephemerals: OwnEphemerals
   /** For each chroot, the state that its counters, queues and topics share. */
   readonly folders: Map<string, SharedFolders>
+  /** The option of `connect` that replaces the inherited ACL. */
+  readonly recipeAcl: readonly Acl[] | undefined
   /** Aborts when the current session ends. After an expiry, a new controller replaces it. */
   ending: AbortController
   /** Resolves when the client is closed. */

@@ -118,6 +118,7 @@ export async function startClient(
     states,
     ephemerals,
     folders: new Map(),
+    recipeAcl: options.recipeAcl,
     ending: new AbortController(),
     closed,
     newId: () => host.newId(),

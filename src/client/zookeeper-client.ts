@@ -16,6 +16,7 @@ import type {
   Creation,
   Data,
   Deletion,
+  Lease,
   Operation,
   Results,
   RetryOptions,
@@ -38,6 +39,7 @@ import { withParents } from './create-parents.js'
 import { deleteTree } from './delete-tree.js'
 import { withJson } from './json.js'
 import { hadNoEffect } from './session/lost-writes.js'
+import { copyAcl } from './recipes/inherited-acl.js'
 import { isMarked, type MarkedCall, type RecipeClient } from './recipes/recipe-client.js'
 import { canChangeEphemerals } from './session/own-ephemerals.js'
 import type { Hold } from './session/quorum-lease.js'
@@ -80,14 +82,17 @@ export class ZooKeeperClient implements RecipeClient {
 
   /** The current session. After it expires, the client opens a new one. */
   get session(): Session {
-    const { session: own, lease, outage } = this.shared.connection
+    const { connection } = this.shared
+    const { session: own, outage } = connection
     const { signal } = this.shared.ending
-    const session: Session = { ...own, signal, lease, gone: signal }
+    const ended: Lease = { signal, isValid: false }
+    const session: Session = { ...own, signal, lease: ended, gone: signal }
+    const lease = { enumerable: false, get: () => (signal.aborted ? ended : connection.keepLease()) }
     // The password allows taking the session over, so it and the objects that contain it stay out of logs.
     const hidden = { enumerable: false }
     const gone = { enumerable: false, get: () => AbortSignal.any([signal, outage.signal]) }
     const toJSON = { value: () => ({ id: String(own.id), timeout: own.timeout }) }
-    return Object.defineProperties(session, { password: hidden, lease: hidden, gone, toJSON })
+    return Object.defineProperties(session, { password: hidden, lease, gone, toJSON })
   }
 
   /** Returns the state and the session for `JSON.stringify`, without the session's password. */
@@ -371,6 +376,17 @@ export class ZooKeeperClient implements RecipeClient {
     const { connection, pause } = this.shared
     const ask = this.asking('retry', { signal: options.signal })
     return retry({ ask, pause, isClosed: () => connection.isClosed }, call, options)
+  }
+
+  /** @hidden */
+  get hasRecentAnswer(): boolean {
+    return this.shared.connection.lease.isValid
+  }
+
+  /** @hidden */
+  async aclBelow(parent: string, call: Call = {}): Promise<readonly Acl[]> {
+    const { recipeAcl, connection } = this.shared
+    return recipeAcl ?? copyAcl(parent, this.getACL(parent, call), connection.identities)
   }
 
   /** @hidden */

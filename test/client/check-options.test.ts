@@ -21,7 +21,7 @@ test('a version or a signal without its name, and an unknown option, are refused
     () => client.create('/b', '', { ephermal: true } as never),
     /there is no option ephermal; there are ephemeral, sequential/,
   )
-  await refused(() => client.create('/b', '', { acl: { perms: 31 } as never }), /an acl is a list, such as/)
+  await refused(() => client.create('/b', '', { acl: { perms: 31 } as never }), /acl is a list, such as/)
   t.is((await client.getData('/a')).data.toString(), 'first')
   t.is(await client.exists('/b'), null)
 })
@@ -40,7 +40,10 @@ test('a connection string and a timeout of the wrong type are refused at once', 
     [{ auth: {} }, /auth is a list, such as .* not an object/],
     [{ auth: [{ scheme: 'digest' }] }, /auth is a list/],
     [{ tls: 'on' }, /tls is an object, not "on"/],
-    [{ servers: 'a', session_timeout: 9 }, /there is no option session_timeout/],
+    [{ session_timeout: 9 }, /there is no option session_timeout/],
+    [{ secure: true, ca: 'x' }, /there is no option secure; there are .* tls, /],
+    [{ sasl: { username: 'a', password: 'b', mechanism: 'GSSAPI' } }, /sasl has no option mechanism/],
+    [{ recipeAcl: 'open' }, /recipeAcl is a list/],
     [{ session: { id: 7 } }, /session is { id, password }/],
   ]
   for (const [options, message] of wrong)
@@ -87,6 +90,8 @@ test('a part of multi has one operation, and its options where they count', asyn
   await refused({ create: '/b', options: { ephemral: true } }, /create \/b: .* there is no option ephemral/)
   await refused({ setData: '/a', data: 'x', options: { version: 9 } }, /setData: there is no option options/)
   await refused({ setData: '/a', data: 'x', versoin: 9 }, /setData: there is no option versoin/)
+  await refused({ setData: '/a', data: 'x', expectedVersion: 9 }, /there is no option expectedVersion/)
+  await refused({ create: '/b', version: 9 }, /create: there is no option version/)
   await refused({ create: '/b', delete: '/a' }, /each part is one operation, not create and delete/)
   await refused({ remove: '/a' }, /each part is a create, .*, not remove/)
   await refused(null, /each part is a create, .*, not empty/)
@@ -105,19 +110,11 @@ test('the password of a session stays out of logs', async (t) => {
   t.regex(inspect(client), /^Client \{ state: 'connected', session: 0x[\da-f]+ \}$/)
 })
 
-test('connect takes the whole configuration of a program', async (t) => {
+test('connect accepts values from the environment', async (t) => {
   await using server = await startServer()
-  const config = { servers: server.address, path: '/app', retries: 3, sessionTimeout: 8000 }
-  const fromEnvironment = { sessionTimeout: '8000', maxBuffer: '65536', sasl: '', readOnly: 0 }
-  for (const options of [config, fromEnvironment as never]) {
-    await using client = await connect(config.servers, options)
-    t.is(client.session.timeout, 8000)
-  }
-  // `map` passes the index as options.
-  for (const client of await Promise.all(
-    [server.address].map(connect as (servers: string) => Promise<Client>),
-  ))
-    await client.close()
+  const options = { sessionTimeout: '8000', maxBuffer: '65536', sasl: '', readOnly: 0 }
+  await using client = await connect(server.address, options as never)
+  t.is(client.session.timeout, 8000)
 })
 
 test('release and leave take whatever a callback gets, and refuse a misspelled signal', async (t) => {
@@ -149,21 +146,16 @@ test('release and leave take whatever a callback gets, and refuse a misspelled s
   }
 })
 
-test('parts of multi, and the options of calls that wait, may have fields of the program', async (t) => {
+test('calls that wait refuse an unknown option too', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
-  const context = { signal: new AbortController().signal, user: 'ann' }
-  const steps = [
-    { create: '/a', label: 'make a', check: true, version: 7, options: { signal: context.signal } },
-    { create: undefined, setData: '/a', data: 'x', date: 1, options: { undo: true } },
-    { check: '/a', version: 1, data: 'x' },
-  ]
-  t.is((await client.multi(steps as unknown as Operation[])).length, 3)
-  t.is((await client.states(context).next()).value, 'connected')
-  await client.queue('/jobs').put('x')
-  t.true((await client.queue('/jobs').take(context)).isHeld)
-  await (await client.topic('/news').subscribe(context)).return()
-  const event = client.watch('/a', context).next()
-  await client.setData('/a', 'y')
-  t.like((await event).value, { path: '/a' })
+  const options = { timeout: 100 } as never
+  for (const call of [
+    client.states(options).next(),
+    client.watch('/a', options).next(),
+    client.queue('/jobs').take(options),
+    client.topic('/news').subscribe(options),
+    client.topic('/news').clean(options),
+  ].map((each) => t.throwsAsync(each, { message: /there is no option timeout/ })))
+    await call
 })

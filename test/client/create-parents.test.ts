@@ -67,7 +67,7 @@ test('recipes create their folders where the client may, and ask for no right fu
   await t.throwsAsync(client.lock('/other/lock'), { message: 'create /other: NoAuth' })
   const below = client.at('/absent')
   for (const path of ['/lock', '/deep/lock'])
-    await t.throwsAsync(below.lock(path), { message: /^create \/.*: NoNode$/ })
+    await t.throwsAsync(below.lock(path), { message: /^getACL \/: NoNode$/ })
 })
 
 test('create finds its way while others create and delete the same parents', async (t) => {

@@ -322,3 +322,31 @@ test('CLIENT-51: a failed finish ends the renewals', async (t) => {
   })
   t.is(lease.timeLeft, Infinity)
 })
+
+test('CLIENT-51, CLIENT-53: the lease of the session begins with it, and ends if no write is committed', async (t) => {
+  const { server, serve } = connected()
+  const lease = server.client.keepLease()
+  t.true(lease.isValid)
+  await serve(20_000)
+  t.true(lease.isValid)
+  await serve(6000, { commits: false })
+  t.false(lease.isValid)
+})
+
+test('CLIENT-51: a lease that is first used late is invalid until its renewal', async (t) => {
+  const { server, serve } = connected()
+  t.deepEqual(await serve(20_000), [])
+  t.false(server.client.keepLease().isValid)
+  await serve(100)
+  t.true(server.client.keepLease().isValid)
+})
+
+test('session.lease is the lease of the locks, and ends with its session', async (t) => {
+  await using server = await startServer()
+  const client = await connect(server.address)
+  const { session } = client
+  t.true(session.lease.isValid)
+  t.is(session.lease, (await client.lock('/lock'))['lease'])
+  await client.close()
+  t.deepEqual([session.lease.isValid, session.lease.signal.aborted], [false, true])
+})

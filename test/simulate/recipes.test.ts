@@ -4,6 +4,7 @@
  */
 // runner: computes, large
 import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Call } from '../../src/client/client-types.js'
 import { Lock } from '../../src/client/recipes/lock.js'
 import type { Client } from '../../src/client/recipes/client.js'
@@ -71,7 +72,7 @@ async function careless(client: Client, folder: string, { signal }: Call) {
     const ahead = children[children.indexOf(own.path.slice(folder.length + 1)) - 1]
     if (ahead !== undefined)
       for await (const znode of client.watchData(`${folder}/${ahead}`, { signal })) if (znode === null) break
-    return new Lock(client, own.path, own.stat.czxid, () => client.delete(own.path))
+    return new Lock(client, own.path, own.stat.czxid, openAcl, () => client.delete(own.path))
   } catch (error) {
     await client.delete(own.path)
     throw error

@@ -48,7 +48,6 @@ export const barrierMachine = setup({
     hasNone: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).own === null,
     isOpen: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).open !== undefined,
     areEnough: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).group.length > 0,
-    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
     isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
     isClosed: ({ context, event }) => event.type === 'CHILDREN' && !event.children.includes(context.gate!),
     isEmpty: ({ event }) => event.type === 'CHILDREN' && emptyGate(event.children) !== undefined,
@@ -107,6 +106,13 @@ export const barrierMachine = setup({
             CHILDREN: [
               { guard: 'hasNone', target: 'creating', meta: { rule: 'BARRIER-10' } },
               {
+                guard: 'isUnordered',
+                target: '#barrier.withdrawing',
+                actions: 'rememberOwn',
+                description: 'the numbers are used up',
+                meta: { rule: 'BARRIER-15', way: 'error', isException: true },
+              },
+              {
                 guard: 'isOpen',
                 target: '#barrier.in',
                 actions: 'remember',
@@ -114,14 +120,7 @@ export const barrierMachine = setup({
                 meta: { rule: 'BARRIER-12', way: 'normal' },
               },
               { guard: 'areEnough', target: 'opening', actions: 'remember', meta: { rule: 'BARRIER-11' } },
-              { guard: 'isOrdered', target: 'waiting', meta: { rule: 'BARRIER-12' } },
-              {
-                guard: 'isUnordered',
-                target: '#barrier.withdrawing',
-                actions: 'rememberOwn',
-                description: 'the numbers are used up',
-                meta: { rule: 'BARRIER-15', way: 'error', isException: true },
-              },
+              { target: 'waiting', meta: { rule: 'BARRIER-12' } },
             ],
           },
         },

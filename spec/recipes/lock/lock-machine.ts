@@ -42,9 +42,7 @@ export const lockMachine = setup({
   types: { context: {} as LockContext, events: {} as LockEvents },
   guards: {
     hasNone: ({ event }) => event.type === 'CHILDREN' && !event.children.some(isOwn),
-    isFirst: ({ event }) =>
-      event.type === 'CHILDREN' && !isOwnUnordered(event.children) && placeIn(event.children).ahead === null,
-    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
+    isFirst: ({ event }) => event.type === 'CHILDREN' && placeIn(event.children).ahead === null,
     isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
     isTaken: ({ event }) => event.type === 'CHILDREN' && event.children.length > 0,
     isTrying: ({ context }) => context.isTrying,
@@ -171,6 +169,13 @@ export const lockMachine = setup({
                 meta: { rule: 'LOCK-11', way: 'error' },
               },
               {
+                guard: 'isUnordered',
+                target: '#lock.leaving.deleting',
+                actions: 'remember',
+                description: 'the numbers are used up',
+                meta: { rule: 'LOCK-16', way: 'error', isException: true },
+              },
+              {
                 guard: 'isFirst',
                 target: '#lock.holding',
                 actions: 'remember',
@@ -185,18 +190,10 @@ export const lockMachine = setup({
                 meta: { rule: 'LOCK-32' },
               },
               {
-                guard: 'isOrdered',
                 target: 'watching',
                 actions: 'remember',
                 description: 'an earlier znode blocks it',
                 meta: { rule: 'LOCK-13', way: 'normal' },
-              },
-              {
-                guard: 'isUnordered',
-                target: '#lock.leaving.deleting',
-                actions: 'remember',
-                description: 'the numbers are used up',
-                meta: { rule: 'LOCK-16', way: 'error', isException: true },
               },
             ],
           },

@@ -55,8 +55,7 @@ const { whenExhausted, withdrawing } = withdrawal({
 export const queueMachine = setup({
   types: { context: {} as QueueContext, events: {} as QueueEvents },
   guards: {
-    isMarked: ({ context, event }) =>
-      event.type === 'ZNODE' && event.znode?.data === context.turn && !event.isExhausted,
+    isMarked: ({ context, event }) => event.type === 'ZNODE' && event.znode?.data === context.turn,
     ...withdrawalGuards,
     hasFree: ({ event }) => event.type === 'CHILDREN' && firstFree(event.children) !== null,
     isOwn: ({ event }) => event.type === 'ZNODE' && event.znode?.owner === 'me',
@@ -122,14 +121,13 @@ export const queueMachine = setup({
           meta: asks(addition),
           on: {
             DONE: [
+              whenExhausted,
               {
-                guard: 'hasNumbers',
                 target: '#queue.idle',
                 actions: 'countPut',
                 description: 'the item is in the queue',
                 meta: { rule: 'QUEUE-10', way: 'normal' },
               },
-              whenExhausted,
             ],
             LOST: { target: 'syncing', meta: { rule: 'QUEUE-11' } },
           },
@@ -142,6 +140,7 @@ export const queueMachine = setup({
           meta: asks({ getData: mark }),
           on: {
             ZNODE: [
+              whenExhausted,
               {
                 guard: 'isMarked',
                 target: '#queue.idle',
@@ -149,8 +148,7 @@ export const queueMachine = setup({
                 description: 'the item is in the queue',
                 meta: { rule: 'QUEUE-11', way: 'normal' },
               },
-              { guard: 'hasNumbers', target: 'writing', meta: { rule: 'QUEUE-11' } },
-              whenExhausted,
+              { target: 'writing', meta: { rule: 'QUEUE-11' } },
             ],
           },
         },

@@ -22,11 +22,7 @@ export const semaphoreMachine = setup({
   types: { context: {} as SemaphoreContext, events: {} as SemaphoreEvents },
   guards: {
     hasNone: ({ event }) => event.type === 'CHILDREN' && !event.children.some(isOwn),
-    isAmongFirst: ({ event }) =>
-      event.type === 'CHILDREN' &&
-      !isOwnUnordered(event.children) &&
-      event.children.findIndex(isOwn) < leases,
-    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
+    isAmongFirst: ({ event }) => event.type === 'CHILDREN' && event.children.findIndex(isOwn) < leases,
     isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
   },
   actions: {
@@ -106,6 +102,13 @@ export const semaphoreMachine = setup({
                 meta: { rule: 'SEMAPHORE-10', way: 'error' },
               },
               {
+                guard: 'isUnordered',
+                target: '#semaphore.leaving.deleting',
+                actions: 'remember',
+                description: 'the numbers are used up',
+                meta: { rule: 'SEMAPHORE-17', way: 'error', isException: true },
+              },
+              {
                 guard: 'isAmongFirst',
                 target: '#semaphore.holding',
                 actions: 'remember',
@@ -113,17 +116,9 @@ export const semaphoreMachine = setup({
                 meta: { rule: 'SEMAPHORE-11', way: 'normal' },
               },
               {
-                guard: 'isOrdered',
                 target: 'waiting',
                 description: 'no place is free',
                 meta: { rule: 'SEMAPHORE-12', way: 'normal' },
-              },
-              {
-                guard: 'isUnordered',
-                target: '#semaphore.leaving.deleting',
-                actions: 'remember',
-                description: 'the numbers are used up',
-                meta: { rule: 'SEMAPHORE-17', way: 'error', isException: true },
               },
             ],
           },

@@ -10,8 +10,8 @@ export interface TopicContext {
   readonly told: string
   /** Events that the reader has found and not read yet. */
   readonly unread: readonly string[]
-  /** An event that every reader has seen. */
-  readonly old: string | null
+  /** The znodes that it is about to delete, such as the events that every reader has seen. */
+  readonly old: readonly string[]
   /**
    * Whether its marker znode exists. A publish writes `turn` (0, 1, 0, …) there, to detect a lost write's effect (COUNTER-11).
    */
@@ -35,10 +35,10 @@ export const isEvent = (path: string): boolean => path.startsWith(`${folder}/eve
 const eventsAfter = (children: readonly string[], number: string): readonly string[] =>
   children.filter((path) => isEvent(path) && numberOf(path) > number)
 
-/** The oldest event that every reader has seen. */
-function seenByAll(children: readonly string[]): string | null {
+/** The events that every reader has seen. */
+function seenByAll(children: readonly string[]): readonly string[] {
   const places = children.filter((path) => path.includes('-at-')).map(numberOf)
-  return children.find((path) => isEvent(path) && places.every((place) => place >= numberOf(path))) ?? null
+  return children.filter((path) => isEvent(path) && places.every((place) => place >= numberOf(path)))
 }
 
 const addition = ({ hasMark, turn }: TopicContext): readonly Change[] => [
@@ -49,21 +49,22 @@ const addition = ({ hasMark, turn }: TopicContext): readonly Change[] => [
 const { whenExhausted, withdrawing } = withdrawal({
   id: 'topic',
   rule: 'TOPIC-12',
-  chosen: ({ old }: TopicContext) => old!,
+  chosen: ({ old }: TopicContext) => old[0]!,
   fail: 'forgetMark',
 })
 
 export const topicMachine = setup({
   types: { context: {} as TopicContext, events: {} as TopicEvents },
   guards: {
-    isMarked: ({ context, event }) =>
-      event.type === 'ZNODE' && event.znode?.data === context.turn && !event.isExhausted,
+    isMarked: ({ context, event }) => event.type === 'ZNODE' && event.znode?.data === context.turn,
     ...withdrawalGuards,
+    hasNoPlace: ({ context, event }) =>
+      event.type === 'CHILDREN' && !event.children.includes(placeAt(context.told)),
     hasNew: ({ context, event }) =>
       event.type === 'CHILDREN' && eventsAfter(event.children, context.seen).length > 0,
     hasMore: ({ context, event }) =>
       event.type === 'ZNODE' && event.znode !== null && context.unread.length > 1,
-    hasOld: ({ event }) => event.type === 'CHILDREN' && seenByAll(event.children) !== null,
+    hasOld: ({ event }) => event.type === 'CHILDREN' && seenByAll(event.children).length > 0,
     isThere: ({ event }) => event.type === 'ZNODE' && event.znode !== null,
   },
   actions: {
@@ -79,14 +80,14 @@ export const topicMachine = setup({
     chooseOld: assign(({ event }) => (event.type === 'CHILDREN' ? { old: seenByAll(event.children) } : {})),
     show: assign(({ context }) => ({ seen: numberOf(context.unread[0]!), unread: context.unread.slice(1) })),
     tell: assign(({ context }) => ({ told: context.seen })),
-    chooseLeftover: assign({ old: findLeftover }),
-    letGo: assign({ old: null }),
-    restart: assign({ seen: zero, told: zero, unread: [], old: null, hasMark: false, turn: 0 }),
+    chooseLeftover: assign({ old: (heard) => [findLeftover(heard)!] }),
+    letGo: assign({ old: [] }),
+    restart: assign({ seen: zero, told: zero, unread: [], old: [], hasMark: false, turn: 0 }),
   },
 }).createMachine({
   id: 'topic',
   description: 'Events that every subscriber gets',
-  context: { seen: zero, told: zero, unread: [], old: null, hasMark: false, turn: 0 },
+  context: { seen: zero, told: zero, unread: [], old: [], hasMark: false, turn: 0 },
   initial: 'idle',
   states: {
     idle: {
@@ -122,14 +123,13 @@ export const topicMachine = setup({
           meta: asks(addition),
           on: {
             DONE: [
+              whenExhausted,
               {
-                guard: 'hasNumbers',
                 target: '#topic.idle',
                 actions: 'flipMark',
                 description: 'the event is stored',
                 meta: { rule: 'TOPIC-10', way: 'normal' },
               },
-              whenExhausted,
             ],
             LOST: { target: 'syncing', meta: { rule: 'TOPIC-10' } },
           },
@@ -142,6 +142,7 @@ export const topicMachine = setup({
           meta: asks({ getData: mark }),
           on: {
             ZNODE: [
+              whenExhausted,
               {
                 guard: 'isMarked',
                 target: '#topic.idle',
@@ -149,8 +150,7 @@ export const topicMachine = setup({
                 description: 'the event is stored',
                 meta: { rule: 'TOPIC-10', way: 'normal' },
               },
-              { guard: 'hasNumbers', target: 'writing', meta: { rule: 'TOPIC-10' } },
-              whenExhausted,
+              { target: 'writing', meta: { rule: 'TOPIC-10' } },
             ],
           },
         },
@@ -172,7 +172,7 @@ export const topicMachine = setup({
           },
         },
         deleting: {
-          meta: asks<TopicContext>(({ old }) => ({ delete: old! })),
+          meta: asks<TopicContext>(({ old }) => old.map((path) => ({ delete: path }))),
           on: {
             DONE: { target: 'looking', actions: 'letGo', meta: { rule: 'TOPIC-11' } },
             REFUSED: { target: 'looking', actions: 'letGo', meta: { rule: 'TOPIC-11' } },
@@ -223,6 +223,13 @@ export const topicMachine = setup({
           meta: asks({ getChildren: folder }),
           on: {
             CHILDREN: [
+              {
+                guard: 'hasNoPlace',
+                target: '#topic.joining',
+                actions: 'restart',
+                description: 'its place is gone: it joins again, and may miss events',
+                meta: { rule: 'TOPIC-24', way: 'error' },
+              },
               { guard: 'hasNew', target: 'reading', actions: 'find', meta: { rule: 'TOPIC-22' } },
               { target: 'waiting', meta: { rule: 'TOPIC-22' } },
             ],

@@ -25,7 +25,10 @@ export type SaslOptions = SaslPassword | SaslKerberos
  * Rejects with a TypeError for options that no mechanism has, and with a {@link SaslError} if Kerberos is asked for and not installed.
  */
 export async function authenticationBy(options: SaslOptions): Promise<Authentication> {
-  const { username, password, serverPrincipal } = options as Partial<SaslPassword & SaslKerberos>
+  const { username, password, serverPrincipal, ...others } = options as Partial<SaslPassword & SaslKerberos>
+  const [unknown] = Object.keys(others)
+  if (unknown !== undefined)
+    throw new TypeError(`sasl has no option ${unknown}; it is { username, password } or { serverPrincipal }`)
   if (typeof username === 'string' && typeof password === 'string' && serverPrincipal === undefined)
     return () => new DigestMd5Client(nodeDigestTools, clientService, username, password)
   if (!serverPrincipal || typeof serverPrincipal !== 'string' || (username ?? password) !== undefined)

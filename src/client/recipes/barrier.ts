@@ -38,8 +38,15 @@ export async function enterBarrier(
       if (name === undefined) await own.create(signal)
       else {
         const gate = view.open ?? `gate-${endOf(view.group.at(-1)!)}`
-        if (view.open !== undefined || (await tryOpen(client, folder, gate, view.group, signal)))
-          return new Held(client, childOf(folder, name), () => leave(client, folder, own, name, gate))
+        if (view.open !== undefined || (await tryOpen(client, folder, gate, view.group, signal))) {
+          const path = childOf(folder, name)
+          return new Held(
+            client,
+            path,
+            () => leave(client, folder, own, name, gate),
+            await client.holdLease(signal, path),
+          )
+        }
       }
     }
   })
@@ -97,7 +104,8 @@ async function tryOpen(
   const checks = group.map((name) => ({ check: childOf(folder, name) }))
   for (;;) {
     try {
-      await client.multi([...checks, { create: childOf(folder, gate) }], { signal })
+      const acl = await client.aclBelow(folder, { signal })
+      await client.multi([...checks, { create: childOf(folder, gate), options: { acl } }], { signal })
       return true
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error

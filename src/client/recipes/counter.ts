@@ -3,7 +3,7 @@ import type { Call, Operation } from '../client-types.js'
 import { callOptions, checkOptions, shown } from '../check-options.js'
 import { orNull } from '../result-of.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
-import { createFolder } from './create-folder.js'
+import { createInFolder, mayExist } from './create-folder.js'
 import { type LockedCall, lockedOptions } from './lock.js'
 import { type MarkedWrites, numberBytes } from './marked-writes.js'
 import type { Marks } from './marks.js'
@@ -71,25 +71,28 @@ export class Counter {
     { lock, signal }: LockedCall,
   ): Promise<bigint | null> {
     const call = { signal }
-    const fence = lock === undefined ? [] : [lock.checkFrom(this.client)]
     const writes = this.marks.of(this.path)
-    return writes.inTurn(async () => {
-      for (let isNewest = false; ;) {
-        const found = await this.read(call)
-        const value = next(found?.value ?? 0n)
-        if (value === null) {
-          if (isNewest) return null
-          await this.client.sync(this.path, call) // COUNTER-14
-          isNewest = true
-        } else if (value !== BigInt.asIntN(64, value)) throw this.refusal(`${value} doesn't fit into 64 bits`)
-        else if (found === null) await this.begin(call)
-        else {
-          const change = { setData: this.path, data: numberBytes(value), version: found.version }
-          if (await this.write(writes, [...fence, change], call)) return value
-          isNewest = false
+    return writes.inTurn(
+      async (fence) => {
+        for (let isNewest = false; ;) {
+          const found = await this.read(call)
+          const value = next(found?.value ?? 0n)
+          if (value === null) {
+            if (isNewest) return null
+            await this.client.sync(this.path, call) // COUNTER-14
+            isNewest = true
+          } else if (value !== BigInt.asIntN(64, value))
+            throw this.refusal(`${value} doesn't fit into 64 bits`)
+          else if (found === null) await this.begin(call)
+          else {
+            const change = { setData: this.path, data: numberBytes(value), version: found.version }
+            if (await this.write(writes, [...fence, change], call)) return value
+            isNewest = false
+          }
         }
-      }
-    }, call)
+      },
+      { lock, signal },
+    )
   }
 
   private whole(number: bigint | number, verb: string): bigint {
@@ -106,15 +109,10 @@ export class Counter {
   }
 
   private async begin({ signal }: Call): Promise<void> {
-    const folder = this.path.slice(0, this.path.lastIndexOf('/'))
     try {
-      if (folder !== '') await createFolder(this.client, folder, signal)
-      await this.client.create(this.path, numberBytes(0n), { signal })
+      await createInFolder(this.client, this.path, numberBytes(0n), { signal })
     } catch (error) {
-      // The next read shows whether it exists.
-      if (error instanceof ZooKeeperError && (error.code === 'NodeExists' || error.effect === 'unknown'))
-        return
-      throw error
+      if (!mayExist(error)) throw error
     }
   }
 

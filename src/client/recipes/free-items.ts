@@ -5,50 +5,40 @@ import type { RecipeClient } from './recipe-client.js'
 import { bySequence, isUnordered } from './sequence.js'
 
 interface Taker {
-  /** The number of the child listing that gave it a stale item; 0 at first. */
-  readonly failedWith: number
-  readonly found: (item: FreeItem) => void
+  readonly found: (name: string) => void
   readonly fail: (error: unknown) => void
 }
 
-/** An item that was unclaimed in the child listing with the number `list`. */
-export interface FreeItem {
-  readonly name: string
-  readonly list: number
-}
+/** QUEUE-26: a listing serves one later call for each so many names. Otherwise, emptying a queue would take quadratic time. */
+const namesPerSpare = 64
 
 export class FreeItems {
   private readonly takers = new Set<Taker>()
-  /** The items that consumers have been given since the list was read, or still try to claim. */
-  private readonly given = new Map<string, { readonly isClaimed: boolean }>()
-  private free: string[] = []
-  private list = 0
+  /** The items that calls are trying to claim. */
+  private readonly claiming = new Set<string>()
+  /** The oldest items that were free in the last listing, and that no call has been given. */
+  private spare: string[] = []
   private reading: AbortController | undefined
 
   constructor(
     private readonly client: RecipeClient,
     private readonly folder: string,
-    /** Called when the last consumer has left. */
-    private readonly left: () => void,
+    /** Called when there is nothing left to remember. */
+    private readonly idle: () => void,
   ) {}
 
-  /**
-   * Resolves to the oldest unclaimed item, in the order of the calls.
-   * @param failed the previous item, if another client claimed it first. The call then waits for a newer listing
-   */
-  next(signal: AbortSignal, failed?: FreeItem): Promise<FreeItem> {
+  /** Resolves to the name of the oldest unclaimed item, in the order of the calls. The caller must then call `claimed` or `missed`. */
+  next(signal: AbortSignal): Promise<string> {
     return new Promise((resolve, reject) => {
-      if (signal.aborted) return reject(signal.reason as Error)
       const leave = (): void => {
         stopListening()
         this.takers.delete(taker)
-        if (this.takers.size === 0) this.reading?.abort()
+        if (this.takers.size === 0) this.stopReading()
       }
       const taker: Taker = {
-        failedWith: failed?.list ?? 0,
-        found(item) {
+        found(name) {
           leave()
-          resolve(item)
+          resolve(name)
         },
         fail(error) {
           leave()
@@ -57,58 +47,78 @@ export class FreeItems {
       }
       const stopListening = onAbort(signal, () => taker.fail(signal.reason))
       this.takers.add(taker)
-      if (this.reading === undefined) void this.read()
-      else this.give()
+      if (signal.aborted) return taker.fail(signal.reason)
+      this.give()
+      if (this.takers.size > 0 && this.reading === undefined) void this.read()
     })
   }
 
-  /** Somebody has claimed the item. */
-  taken({ name }: FreeItem): void {
-    if (this.given.has(name)) this.given.set(name, { isClaimed: true })
+  /** The call has got its item. */
+  claimed(name: string): void {
+    this.claiming.delete(name)
+    this.reportIfIdle()
   }
 
-  /** Returns an item whose claim was cancelled. If the claim succeeds anyway, the watch reports it. */
-  giveBack({ name }: FreeItem): void {
-    if (this.given.delete(name)) this.free.unshift(name)
-    this.give()
+  /** The call hasn't got its item. That may be free, although no notification follows: a lost claim changes nothing. */
+  missed(name: string): void {
+    this.claiming.delete(name)
+    this.lookAgain()
+  }
+
+  /** The client has given up an item, which is older than the spare ones. */
+  released(): void {
+    this.spare = []
+    this.lookAgain()
+  }
+
+  private lookAgain(): void {
+    this.stopReading()
+    if (this.takers.size > 0) void this.read()
+  }
+
+  private stopReading(): void {
+    this.reading?.abort()
+    this.reading = undefined
+    this.reportIfIdle()
+  }
+
+  private reportIfIdle(): void {
+    if (this.takers.size + this.claiming.size + this.spare.length === 0) this.idle()
   }
 
   private async read(): Promise<void> {
-    const reading = (this.reading = new AbortController())
-    let failure: unknown = new ZooKeeperError('SessionExpired', 'take', { path: this.folder })
+    const { signal } = (this.reading = new AbortController())
+    let failure: unknown
     try {
-      for await (const children of this.client.watchChildren(this.folder, { signal: reading.signal })) {
+      for await (const children of this.client.watchChildren(this.folder, { signal })) {
+        if (signal.aborted) return
         this.renew(children ?? [])
         this.give()
+        if (signal.aborted) return
       }
     } catch (error) {
       failure = error
     }
-    this.reading = undefined
-    this.free = []
-    if (!reading.signal.aborted) for (const taker of this.takers) taker.fail(failure)
-    // A new consumer has arrived while the watch was being cancelled.
-    else if (this.takers.size > 0) void this.read()
-    if (this.takers.size === 0) this.left()
+    if (signal.aborted) return
+    failure ??= new ZooKeeperError('SessionExpired', 'take', { path: this.folder })
+    for (const taker of this.takers) taker.fail(failure)
   }
 
   private renew(children: readonly string[]): void {
-    this.list++
-    for (const [name, { isClaimed }] of this.given) if (isClaimed) this.given.delete(name)
-    const names = new Set(children)
-    this.free = children
-      .filter((name) => name.startsWith('item-') && !names.has(name.replace('item-', 'claim-')))
-      .filter((name) => !this.given.has(name) && !isUnordered(name)) // QUEUE-12
+    const claims = new Set(children.filter((name) => name.startsWith('claim-')))
+    this.spare = children
+      .filter((name) => name.startsWith('item-') && !claims.has(name.replace('item-', 'claim-')))
+      .filter((name) => !this.claiming.has(name) && !isUnordered(name)) // QUEUE-12
       .sort(bySequence)
+      .slice(0, this.takers.size + Math.floor(children.length / namesPerSpare))
   }
 
   private give(): void {
     for (const taker of this.takers) {
-      if (taker.failedWith === this.list) continue
-      const name = this.free.shift()
+      const name = this.spare.shift()
       if (name === undefined) return
-      this.given.set(name, { isClaimed: false })
-      taker.found({ name, list: this.list })
+      this.claiming.add(name)
+      taker.found(name)
     }
   }
 }

@@ -47,7 +47,7 @@ export class Held {
     // LOCK-25, LOCK-47, SEMAPHORE-16, QUEUE-25
     this.watch = () => {
       this.stopWatching()
-      this.stopWatching = client.onDeleted?.(znode, this.markDeleted) ?? (() => {})
+      this.stopWatching = client.onDeleted(znode, this.markDeleted)
     }
     this.watch()
   }

@@ -1,42 +1,62 @@
 /** A lock that Curator's `InterProcessMutex` and kazoo's `Lock` can share (LOCK-10 to LOCK-50). */
 import { callOptions, checkOptions, type Options } from '../check-options.js'
-import type { Call, Data, Operation, Results } from '../client-types.js'
+import type { Acl, Call, Data, Operation, Results } from '../client-types.js'
 import { orNull } from '../result-of.js'
 import type { Hold } from '../session/quorum-lease.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
 import { childOf, type ContenderKind, contendersIn, isReader, lastAhead, nameEnds } from './contenders.js'
 import { Held } from './held.js'
+import { markAcl } from './inherited-acl.js'
 import { lostResults } from './lost-results.js'
 import type { OwnZnode } from './own-znode.js'
 import { isMarked, type MarkedCall, type RecipeClient } from './recipe-client.js'
 import { tryDelete } from './try-delete.js'
+
+/** The operations that make a transaction depend on a lock; none without a lock. */
+export type Fence = readonly { readonly check: string }[]
 
 /** A lock that the client holds (LOCK-21, LOCK-24, LOCK-30). */
 export class Lock extends Held {
   private writes = 0
   /** One for each write whose mark may exist. It resolves when the mark is gone. */
   private readonly marks: Set<Promise<void>>
+  /** The running calls of other recipes that depend on the lock. A release must not overtake them. */
+  private readonly dependents: Set<Promise<unknown>>
 
   constructor(
     private readonly client: RecipeClient,
     private readonly znode: string,
     /** The fencing token: greater than that of each earlier holder (LOCK-20). */
     readonly token: bigint,
+    /** For its marks. It is known beforehand, because a write must be sent at once. */
+    private readonly acl: readonly Acl[],
     remove: () => Promise<void>,
     hold?: Hold,
   ) {
     const marks = new Set<Promise<void>>()
-    super(client, znode, async () => void (await Promise.all([remove(), ...marks])), hold)
+    const dependents = new Set<Promise<unknown>>()
+    const release = async (): Promise<void> => {
+      if (dependents.size > 0) await Promise.allSettled(dependents)
+      await Promise.all([remove(), ...marks])
+    }
+    super(client, znode, release, hold)
     this.marks = marks
+    this.dependents = dependents
   }
 
-  /** @hidden The check of LOCK-23, for a client that may have another root. */
-  checkFrom({ chroot }: RecipeClient): { readonly check: string } {
+  /** @hidden Runs a call with the check of LOCK-23, for a client that may have another root. */
+  fence<Result>({ chroot }: RecipeClient, run: (check: Fence) => Promise<Result>): Promise<Result> {
     const path = this.client.chroot + this.znode
-    if (path.startsWith(`${chroot}/`)) return { check: path.slice(chroot.length) }
-    const hint = `the lock is outside of ${chroot}, where this client has its znodes`
-    throw new ZooKeeperError('BadArguments', 'lock', { path, hint })
+    if (!path.startsWith(`${chroot}/`)) {
+      const hint = `the lock is outside of ${chroot}, where this client has its znodes`
+      throw new ZooKeeperError('BadArguments', 'lock', { path, hint })
+    }
+    const running: Promise<Result> = run([{ check: path.slice(chroot.length) }]).finally(() =>
+      this.dependents.delete(running),
+    )
+    this.dependents.add(running)
+    return running
   }
 
   /**
@@ -70,8 +90,8 @@ export class Lock extends Held {
     operations: readonly Operation[],
     { signal }: Call,
   ): Promise<readonly unknown[]> {
-    const { client, znode } = this
-    const fenced = [{ create: mark, options: { ephemeral: true } }, { check: znode }, ...operations]
+    const { client, znode, acl } = this
+    const fenced = [{ create: mark, options: { ephemeral: true, acl } }, { check: znode }, ...operations]
     const marked: MarkedCall = { signal, [isMarked]: true }
     try {
       return (await client.multi(fenced, marked)).slice(2)
@@ -157,7 +177,8 @@ function contendForLock(
     const place = await queueUp(client, folder, own, signal, waits)
     if (place === null) return null
     const { path, token } = place
-    return new Lock(client, path, token, () => own.remove(path), await client.holdLease?.(signal, path))
+    const acl = markAcl(own.acl ?? (await client.aclBelow(folder, { signal })))
+    return new Lock(client, path, token, acl, () => own.remove(path), await client.holdLease(signal, path))
   })
 }
 

@@ -8,6 +8,8 @@ import { orNull } from '../result-of.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
+import { markAcl } from './inherited-acl.js'
+import type { Fence, LockedCall } from './lock.js'
 import type { RecipeClient } from './recipe-client.js'
 import { ExhaustedFolder, isExhausted, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
@@ -19,11 +21,6 @@ interface Mark {
   exists: boolean
   /** The bit that the next write stores. */
   turn: bigint
-}
-
-/** A call that may depend on a lock (LOCK-23). */
-interface FencedCall extends Call {
-  readonly lock?: { checkFrom(client: RecipeClient): { readonly check: string } } | undefined
 }
 
 export class MarkedWrites {
@@ -42,15 +39,21 @@ export class MarkedWrites {
   ) {}
 
   /** Runs a task that writes when the earlier ones have ended. The signal ends the wait, too. */
-  inTurn<Result>(task: () => Promise<Result>, { signal }: Call = {}): Promise<Result> {
-    const run = async (): Promise<Result> => {
-      signal?.throwIfAborted()
-      return task()
+  async inTurn<Result>(
+    task: (fence: Fence) => Promise<Result>,
+    { lock, signal }: LockedCall,
+  ): Promise<Result> {
+    const enqueue = (fence: Fence): Promise<Result> => {
+      const run = async (): Promise<Result> => {
+        signal?.throwIfAborted()
+        return task(fence)
+      }
+      this.tasks++
+      const result = this.last.then(run).finally(() => this.tasks--)
+      this.last = result.catch(() => {})
+      return orAborted(result, signal)
     }
-    // Without earlier tasks it begins at once, before a release of its lock that is called next.
-    const result = (this.tasks++ === 0 ? run() : this.last.then(run)).finally(() => this.tasks--)
-    this.last = result.catch(() => {})
-    return orAborted(result, signal)
+    return lock === undefined ? enqueue([]) : lock.fence(this.client, enqueue)
   }
 
   get isBusy(): boolean {
@@ -71,27 +74,30 @@ export class MarkedWrites {
   }
 
   /** Creates a sequential znode in the folder, once, and only under the lock if there is one. If it rejects, `effect` says whether the znode may be there. */
-  async add(prefix: string, data: Data, { lock, signal }: FencedCall): Promise<void> {
+  async add(prefix: string, data: Data, { lock, signal }: LockedCall): Promise<void> {
     const call = { signal }
-    const fence = lock?.checkFrom(this.client)
-    const create = { create: childOf(this.folder, prefix), data, options: { sequential: true } }
-    return this.inTurn(async () => {
-      for (;;) {
-        try {
-          if (await this.write(fence === undefined ? [create] : [fence, create], call, true))
-            return void this.added++
-        } catch (error) {
-          // A sequential name exists already only if the folder's sequence numbers are exhausted.
-          if (error instanceof ExhaustedFolder || hasCode(error, 'NodeExists')) {
-            await this.withdraw(prefix)
-            throw error instanceof ExhaustedFolder ? error : new ExhaustedFolder(this.folder)
+    const path = childOf(this.folder, prefix)
+    return this.inTurn(
+      async (fence) => {
+        for (;;) {
+          try {
+            const acl = await this.client.aclBelow(this.folder, call)
+            const create = { create: path, data, options: { sequential: true, acl } }
+            if (await this.write([...fence, create], call, true)) return void this.added++
+          } catch (error) {
+            // A sequential name exists already only if the folder's sequence numbers are exhausted.
+            if (error instanceof ExhaustedFolder || hasCode(error, 'NodeExists')) {
+              await this.withdraw(prefix)
+              throw error instanceof ExhaustedFolder ? error : new ExhaustedFolder(this.folder)
+            }
+            if (!(error instanceof ZooKeeperError) || error.code !== 'NoNode') throw error
+            if (fence.some(({ check }) => check === error.path)) throw error
+            await createFolder(this.client, this.folder, signal)
           }
-          if (!(error instanceof ZooKeeperError) || error.code !== 'NoNode') throw error
-          if (fence !== undefined && error.path === fence.check) throw error
-          await createFolder(this.client, this.folder, signal)
         }
-      }
-    }, call)
+      },
+      { lock, signal },
+    )
   }
 
   /** QUEUE-12, TOPIC-12: deletes the unordered znodes, and the mark, which would keep the folder alive. */
@@ -118,12 +124,14 @@ export class MarkedWrites {
    */
   async write(operations: readonly Operation[], call: Call, isNumbered = false): Promise<boolean> {
     // After a pause the session may have ended. Then the write would be lost, and its mark with it.
-    if (!this.client.session.lease.isValid) await this.client.sync(this.folder, call)
+    if (!this.client.hasRecentAnswer) await this.client.sync(this.folder, call)
     const mark = this.markOf(this.client.session.id)
+    const acl = mark.exists ? [] : markAcl(await this.client.aclBelow(this.folder, call))
+    if (this.client.session.id !== mark.session) return false
     const data = numberBytes(mark.turn)
     const change: Operation = mark.exists
       ? { setData: mark.path, data }
-      : { create: mark.path, data, options: { ephemeral: true } }
+      : { create: mark.path, data, options: { ephemeral: true, acl } }
     let created: CreatedTogether | undefined
     try {
       const results = await this.client.multi([...operations, change], call)

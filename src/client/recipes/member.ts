@@ -3,9 +3,9 @@ import { callOptions, checkOptions, endingCall } from '../check-options.js'
 import type { Call, Data, Session, Stat } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { bytesOf } from '../requests-of-api.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
+import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
-import { createFolder } from './create-folder.js'
+import { createInFolder, mayExist } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
 import type { Tree } from './tree.js'
 import { tryDelete } from './try-delete.js'
@@ -53,9 +53,9 @@ export class Member {
         // MEMBERSHIP-13, MEMBERSHIP-15: joins again when the session ends, or somebody deletes the znode.
         const stops = [
           onAbort(session.signal, () => this.enterAgain()),
-          client.onDeleted?.(this.path, () => this.enterAgain()),
+          client.onDeleted(this.path, () => this.enterAgain()),
         ]
-        this.stopListening = () => stops.forEach((stop) => stop?.())
+        this.stopListening = () => stops.forEach((stop) => stop())
         // `leave` may have been called since the last answer.
         if (leaving.signal.aborted) this.stopListening()
         return
@@ -84,7 +84,7 @@ export class Member {
     bytesOf(data, 'setData', path)
     const former = this.data
     this.data = data
-    const first = { session: client.session.id, entered: this.entered }
+    const first = this.entered
     for (;;) {
       call.signal?.throwIfAborted()
       if (leaving.signal.aborted) throw this.refusal('the member has left')
@@ -93,8 +93,8 @@ export class Member {
       const { entered } = this
       try {
         await orAborted(entered, any.signal)
-        // If it has joined again since, the znode was created with the new data.
-        if (client.session.id === first.session && entered === first.entered) await this.write(any)
+        // Only a join that began after this call has used the new data.
+        if (entered === first) await this.write(any)
         return
       } catch (error) {
         const isOver = call.signal?.aborted === true || client.state === 'closed'
@@ -154,13 +154,10 @@ export class Member {
   /** @returns whether the znode is certainly the client's */
   private async create(signal: AbortSignal): Promise<boolean> {
     try {
-      await this.client.create(this.path, this.data, { ephemeral: true, signal })
+      await createInFolder(this.client, this.path, this.data, { ephemeral: true, signal })
       return true
     } catch (error) {
-      if (!(error instanceof ZooKeeperError)) throw error
-      if (error.code === 'NoNode')
-        await createFolder(this.client, this.path.slice(0, this.path.lastIndexOf('/')), signal)
-      else if (error.code !== 'NodeExists' && error.effect === 'none') throw error
+      if (!mayExist(error)) throw error
       return false
     }
   }
@@ -201,8 +198,8 @@ export async function* watchMembers(
   call: Call,
 ): AsyncGenerator<ReadonlyMap<string, Buffer>, void> {
   checkOptions('members', tree.path, call, callOptions)
-  await tree.open(call)
   try {
+    await tree.open(call)
     let isFirst = true
     for await (const changed of tree.changes(call)) {
       const isOfMembers = changed.size > (changed.has(tree.path) ? 1 : 0)
@@ -212,6 +209,8 @@ export async function* watchMembers(
         )
       isFirst = false
     }
+  } catch (error) {
+    if (!hasCode(error, 'SessionExpired')) throw error // The client was closed before the first list.
   } finally {
     tree.close()
   }

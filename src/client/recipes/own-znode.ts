@@ -1,8 +1,8 @@
 /** An ephemeral znode that a client recognizes by an id in its name, so that it finds it after a lost answer (LOCK-10, LOCK-11). */
-import type { Data, Session } from '../client-types.js'
+import type { Acl, Data, Session } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
-import { createFolder } from './create-folder.js'
+import { createInFolder } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
 import { ExhaustedFolder, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
@@ -23,6 +23,8 @@ export class OwnZnode {
 
   /** The zxid of its creation, if the answer has come. */
   created: bigint | undefined
+  /** The ACL that it has inherited, if the answer has come. */
+  acl: readonly Acl[] | undefined
   /** Its path, if `requireOrder` has rejected it. */
   unordered: string | undefined
 
@@ -32,14 +34,12 @@ export class OwnZnode {
     try {
       const path = childOf(this.folder, `_c_${this.id}-${this.nameEnd}`)
       const options = { ephemeral: true, sequential: true, signal }
-      this.created = (await this.client.create(path, this.data, options)).stat.czxid
+      const { stat, acl } = await createInFolder(this.client, path, this.data, options)
+      this.created = stat.czxid
+      this.acl = acl
     } catch (error) {
-      if (!(error instanceof ZooKeeperError)) throw error
-      if (error.code === 'NoNode') {
-        await createFolder(this.client, this.folder, signal)
-        await this.create(signal)
-      } else if (error.effect === 'none') throw error
-      else await this.client.sync(this.folder, { signal }) // CLIENT-36
+      if (!(error instanceof ZooKeeperError) || error.effect === 'none') throw error
+      await this.client.sync(this.folder, { signal }) // CLIENT-36
     }
   }
 

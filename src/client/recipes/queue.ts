@@ -1,10 +1,9 @@
 /** The work queue behind `Client.queue`. A consumer claims an item with an ephemeral znode, and deletes it when done (QUEUE-10 to QUEUE-24). */
 import type { Call, Data, Session } from '../client-types.js'
-import { callOptions, checkOptions, waitOptions } from '../check-options.js'
+import { callOptions, checkOptions } from '../check-options.js'
 import type { Hold } from '../session/quorum-lease.js'
 import { type Effect, hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
-import type { FreeItem } from './free-items.js'
 import { Held } from './held.js'
 import { type LockedCall, lockedOptions } from './lock.js'
 import type { RecipeClient } from './recipe-client.js'
@@ -13,10 +12,13 @@ import { tryDelete } from './try-delete.js'
 
 /** An item that the client handles. Released without `finish`, it goes to another client. */
 export class Item extends Held {
+  private isFinished = false
+
   constructor(
     private readonly client: RecipeClient,
     readonly paths: { readonly item: string; readonly claim: string },
     readonly data: Buffer,
+    released: () => void,
     hold?: Hold,
   ) {
     const { session } = client
@@ -24,7 +26,11 @@ export class Item extends Held {
     super(
       client,
       paths.claim,
-      async (isDeleted) => (isDeleted ? undefined : giveBack(client, paths.claim, session)),
+      async (isDeleted) => {
+        if (this.isFinished) return
+        released()
+        if (!isDeleted) await giveBack(client, paths.claim, session)
+      },
       hold,
     )
   }
@@ -40,6 +46,7 @@ export class Item extends Held {
     checkOptions('finish', this.paths.item, call, callOptions)
     try {
       await this.deleteWithClaim(call)
+      this.isFinished = true
     } catch (error) {
       // QUEUE-25: the claim was not watched during the attempt.
       if (hasCode(error, 'NoNode')) this.markDeleted()
@@ -103,7 +110,7 @@ export class Queue {
    * @throws OperationTimeout as {@link Client.lock} does
    */
   async take(call: Call = {}): Promise<Item> {
-    checkOptions('take', this.folder, call, waitOptions)
+    checkOptions('take', this.folder, call, callOptions)
     const { signal } = call
     const { client } = this
     for (;;) {
@@ -120,25 +127,28 @@ export class Queue {
   }
 
   private async nextItem(session: Session, signal: AbortSignal): Promise<Item> {
-    const { client, folder } = this
-    const items = this.shared.itemsIn(folder)
-    for (let failed: FreeItem | undefined; ;) {
-      const free = await items.next(signal, failed)
-      const { name } = free
+    const { client, folder, shared } = this
+    const released = () => shared.itemsIn(folder).released()
+    for (;;) {
+      const items = shared.itemsIn(folder)
+      const name = await items.next(signal)
       const paths = { item: childOf(folder, name), claim: childOf(folder, name.replace('item-', 'claim-')) }
       try {
-        const isClaimed = await tryClaim(client, paths, signal)
-        items.taken(free)
-        if (isClaimed) {
+        if (await tryClaim(client, folder, paths, signal)) {
           const { data } = await client.getData(paths.item, { signal })
-          return new Item(client, paths, data, await client.holdLease?.(signal, paths.claim))
+          const hold = await client.holdLease(signal, paths.claim)
+          items.claimed(name)
+          return new Item(client, paths, data, released, hold)
         }
+        items.missed(name)
       } catch (error) {
-        items.giveBack(free)
-        void giveBackIfOwn(client, paths.claim, session) // QUEUE-23: runs on after the application has given up.
+        // QUEUE-23: runs on after the application has given up. Until it ends, it would take another call's claim for its own.
+        void giveBackIfOwn(client, paths.claim, session).then(() => {
+          items.released()
+          items.missed(name)
+        })
         throw error
       }
-      failed = free // Another client was faster.
     }
   }
 }
@@ -146,11 +156,13 @@ export class Queue {
 /** QUEUE-21: creates the claim if the item still exists. Returns false if the client didn't get it. */
 async function tryClaim(
   client: RecipeClient,
+  folder: string,
   { item, claim }: Item['paths'],
   signal: AbortSignal,
 ): Promise<boolean> {
   try {
-    await client.multi([{ check: item }, { create: claim, options: { ephemeral: true } }], { signal })
+    const acl = await client.aclBelow(folder, { signal })
+    await client.multi([{ check: item }, { create: claim, options: { ephemeral: true, acl } }], { signal })
     return true
   } catch (error) {
     if (!(error instanceof ZooKeeperError)) throw error

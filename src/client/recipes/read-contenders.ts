@@ -1,6 +1,7 @@
 /** Lists a lock's holders and waiters (LOCK-51). */
 import type { Call, Znode } from '../client-types.js'
 import { orNull } from '../result-of.js'
+import { hasCode } from '../zookeeper-error.js'
 import { childOf, contendersIn, lastAhead } from './contenders.js'
 import { childrenOf } from './lock.js'
 import type { RecipeClient } from './recipe-client.js'
@@ -45,7 +46,13 @@ export async function* watchLeader(
   for await (const children of client.watchChildren(folder, call)) {
     const first = contendersIn(children ?? []).find((name) => !isUnordered(name)) ?? null
     if (first === last) continue
-    const znode = first === null ? null : await orNull(client.getData(childOf(folder, first), call))
+    let znode: Znode | null = null
+    try {
+      if (first !== null) znode = await orNull(client.getData(childOf(folder, first), call))
+    } catch (error) {
+      if (hasCode(error, 'SessionExpired')) return // The client was closed.
+      throw error
+    }
     if (first !== null && znode === null) continue // It was just deleted, so the watch fires again.
     last = first
     yield znode

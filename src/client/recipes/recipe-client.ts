@@ -1,5 +1,6 @@
 /** The subset of the client's API on which the recipes (locks, queues and so on) depend. */
 import type {
+  Acl,
   Call,
   ClientState,
   Created,
@@ -27,6 +28,10 @@ export interface RecipeClient {
   readonly chroot: string
   readonly state: ClientState
   readonly session: Session
+  /** CLIENT-22: whether a server has answered so recently that the session has most likely survived. */
+  readonly hasRecentAnswer: boolean
+  /** CLIENT-58: the ACL for a new child of a znode. Rejects with NoNode if that is missing. */
+  aclBelow(parent: string, call?: Call): Promise<readonly Acl[]>
   /** Reads a znode's metadata, as {@link Client.exists} does. */
   exists(path: string, call?: Call): Promise<Stat | null>
   /** Lists a znode's children, as {@link Client.getChildren} does. */
@@ -45,10 +50,10 @@ export interface RecipeClient {
   multi(operations: readonly Operation[], call?: Call): Promise<readonly (CreatedTogether | Stat | null)[]>
   /** CLIENT-39: whether it is certain that a write which failed with its connection had no effect, and never will. */
   hadNoEffect(error: unknown, call?: Call): Promise<boolean>
-  /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. A test double may leave it out. @returns what ends the watch */
-  onDeleted?(path: string, action: () => void): () => void
-  /** @hidden CLIENT-51: waits for a lease that a quorum renews. Without one, a holder relies on the session's lease. */
-  holdLease?(signal: AbortSignal, znode: string): Promise<Hold | undefined>
+  /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. @returns what ends the watch */
+  onDeleted(path: string, action: () => void): () => void
+  /** @hidden CLIENT-51: waits for a lease that a quorum renews. With `quorumLease: false` there is none to wait for. */
+  holdLease(signal: AbortSignal, znode: string): Promise<Hold | undefined>
   /** Watches a znode's children, as {@link Client.watchChildren} does. */
   watchChildren(path: string, call?: Call): AsyncGenerator<readonly string[] | null, void>
   /** Watches a znode, as {@link Client.watchData} does. */

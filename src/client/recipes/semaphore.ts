@@ -47,7 +47,7 @@ export function waitForLease(
       await own.create(signal)
       const path = await whenAmongFirst(client, folder, leases, own, signal)
       if (path !== null)
-        return new Held(client, path, () => own.remove(path), await client.holdLease?.(signal, path))
+        return new Held(client, path, () => own.remove(path), await client.holdLease(signal, path))
     }
   })
 }

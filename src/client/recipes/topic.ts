@@ -1,11 +1,11 @@
 /** Publish/subscribe for `Client.topic`: each subscriber receives every event published after it has subscribed (TOPIC-10 to TOPIC-24). */
 import type { Call, Data, Session } from '../client-types.js'
-import { checkOptions, waitOptions } from '../check-options.js'
+import { callOptions, checkOptions } from '../check-options.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
-import { type LockedCall, lockedOptions } from './lock.js'
+import { childrenOf, type LockedCall, lockedOptions } from './lock.js'
 import type { Marks } from './marks.js'
 import type { RecipeClient } from './recipe-client.js'
 import { bySequence, isUnordered } from './sequence.js'
@@ -14,6 +14,8 @@ import { untilGone } from './until-gone.js'
 
 /** How many events a client publishes in a folder before it looks whether old ones can go. */
 const cleanEvery = 100
+/** The deletions in one transaction. */
+const batchSize = 100
 /**
  * A subscriber stores its cursor ("place") in the name of an ephemeral znode, `_c_ID-at-N`, where N is the number of the last
  * event that it has read. A new subscriber has `start` instead, which keeps all events from being deleted.
@@ -23,8 +25,14 @@ const start = 'start'
 const isEvent = (name: string): boolean => name.startsWith('event-') && !isUnordered(name) // TOPIC-12
 const isPlace = (name: string): boolean => name.includes('-at-')
 const eventsIn = (children: readonly string[]): readonly string[] => children.filter(isEvent).sort(bySequence)
-const isSeenAt = (place: string, event: string): boolean =>
-  !place.endsWith(start) && bySequence(event, place) <= 0
+
+/** TOPIC-11: the events up to the place of the slowest reader. */
+function seenByAll(children: readonly string[]): readonly string[] {
+  const places = children.filter(isPlace)
+  if (places.some((place) => place.endsWith(start))) return []
+  const [slowest] = places.sort(bySequence)
+  return eventsIn(children).filter((event) => slowest === undefined || bySequence(event, slowest) <= 0)
+}
 
 /** A stream of events that every subscriber receives. {@link Client.topic} returns one, and has an example. */
 export class Topic {
@@ -53,7 +61,7 @@ export class Topic {
    * @throws NoAuth if the client may not read the folder, or create znodes there
    */
   async subscribe(call: Call = {}): Promise<AsyncGenerator<Buffer | null, void>> {
-    checkOptions('subscribe', this.folder, call, waitOptions)
+    checkOptions('subscribe', this.folder, call, callOptions)
     const { signal } = call
     const reader = new Reader(this.client, this.folder, this.newId)
     await reader.join(call)
@@ -74,12 +82,17 @@ export class Topic {
    */
   async clean(call: Call = {}): Promise<void> {
     const { client, folder } = this
+    checkOptions('clean', folder, call, callOptions)
     for (;;) {
-      const { children } = await client.getChildren(folder, call)
-      const places = children.filter(isPlace)
-      const old = eventsIn(children).find((event) => places.every((place) => isSeenAt(place, event)))
-      if (old === undefined) return
-      await client.delete(childOf(folder, old), call).catch(ignoreLoss)
+      const old = seenByAll((await client.getChildren(folder, call)).children)
+      if (old.length === 0) return
+      const deletions = old.map((event) => ({ delete: childOf(folder, event) }))
+      try {
+        while (deletions.length > 0) await client.multi(deletions.splice(0, batchSize), call)
+      } catch (error) {
+        // Another client was faster, or the reply is lost. The next listing shows what is left.
+        if (!hasCode(error, 'NoNode') && !hasCode(error, 'ConnectionLoss')) throw error
+      }
     }
   }
 }
@@ -113,7 +126,7 @@ class Reader {
       const either = this.untilEnd(signal)
       try {
         await this.settle(start, undefined, either)
-        this.last = eventsIn((await client.getChildren(folder, { signal: either })).children).at(-1)
+        this.last = eventsIn(await childrenOf(client, folder, { signal: either })).at(-1)
         return
       } catch (error) {
         if (this.isOver(signal)) continue
@@ -145,11 +158,13 @@ class Reader {
     }
   }
 
-  /** TOPIC-22: yields the unread events in order, after each change of the folder. */
+  /** TOPIC-22: yields the unread events in order, after each change of the folder. Ends if the reader's place is gone. */
   private async *follow(signal: AbortSignal): AsyncGenerator<Buffer, void> {
     const { client, folder } = this
     for await (const children of client.watchChildren(folder, { signal })) {
-      const unread = eventsIn(children ?? []).filter(
+      // TOPIC-24: without the place, events may be gone, or have numbers that began again at 0.
+      if (!children?.includes(this.name + this.place)) return
+      const unread = eventsIn(children).filter(
         (event) => this.last === undefined || bySequence(this.last, event) < 0,
       )
       for (const event of unread) {
@@ -166,11 +181,13 @@ class Reader {
   /** Moves the cursor: atomically creates the znode of the new place, and deletes the former one. */
   private async settle(place: string, former: string | undefined, signal: AbortSignal): Promise<void> {
     const { client } = this
-    const create = { create: this.pathAt(place), options: { ephemeral: true } }
-    const changes = former === undefined ? [create] : [create, { delete: this.pathAt(former) }]
     for (;;) {
       try {
-        await client.multi(changes, { signal })
+        const acl = await client.aclBelow(this.folder, { signal })
+        const create = { create: this.pathAt(place), options: { ephemeral: true, acl } }
+        await client.multi(former === undefined ? [create] : [create, { delete: this.pathAt(former) }], {
+          signal,
+        })
         break
       } catch (error) {
         if (!(error instanceof ZooKeeperError)) throw error
@@ -209,10 +226,4 @@ class Reader {
   private isOver(signal: AbortSignal | undefined): boolean {
     return this.session.signal.aborted && !signal?.aborted && this.client.state !== 'closed'
   }
-}
-
-/** Another client may have deleted it; a lost deletion is repeated. */
-function ignoreLoss(error: unknown): void {
-  const isFine = error instanceof ZooKeeperError && (error.code === 'NoNode' || error.effect === 'unknown')
-  if (!isFine) throw error
 }

@@ -144,9 +144,9 @@ export class Tree {
     for (const { latest } of this.loops) latest.changed()
   }
 
-  /** VALUE-16: rereads every znode after a reconnection, since notifications may have been lost. */
+  /** VALUE-16: rereads every znode after a reconnection, since notifications may have been lost. That includes those being read. */
   private missed(): void {
-    for (const path of this.znodes.keys()) this.stale.add(path)
+    for (const path of [...this.znodes.keys(), ...this.reading]) this.stale.add(path)
     this.changed(this.path)
   }
 

@@ -1,6 +1,5 @@
 /** The states of a client's connection to its session (CLIENT-10 to 50). The end of a session is reported within one step. */
-import { setup } from 'xstate'
-import { fromInput, methodsOf } from '../../core/machine/methods-of.js'
+import { fromInput, setupMethods } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine. */
 export interface SessionContext {
@@ -38,7 +37,7 @@ export type SessionEvent =
 const refused = { target: 'closed', actions: 'failAll', meta: { rule: ['CLIENT-18', 'CLIENT-19'] } } as const
 
 // Each guard or action calls the input's method of the same name.
-export const clientConnectionMachine = setup(methodsOf<SessionContext, SessionEvent>()).createMachine({
+export const clientConnectionMachine = setupMethods<SessionContext, SessionEvent>().createMachine({
   id: 'clientConnection',
   initial: 'waiting',
   context: fromInput,

@@ -1,5 +1,5 @@
 /**
- * The lease of a client's locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-56).
+ * The lease of a client's session and its locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-56).
  *
  * The lease is the time until which the session can't expire. A renewal is a `sync` and then a write without effect. `Renewals`
  * computes when one is due, and how far it extends the lease.
@@ -70,6 +70,10 @@ export class QuorumLease {
   /** The current holders, each with the path of its znode. */
   private readonly holds = new Map<Hold, string>()
   private readonly waiters = new Set<Waiter>()
+  /** Whether the application relies on the lease without holding anything. */
+  private isKept = false
+  /** CLIENT-53: the lease's end that the creation of the session supports. */
+  private byCreation = -Infinity
   private write = check
   /** The clock of CLIENT-55's deadlines, in milliseconds. It advances while the process runs and has a connection. */
   private connectedTime = 0
@@ -84,7 +88,9 @@ export class QuorumLease {
 
   /** The milliseconds until the holders lose their lease; infinite without holders. */
   get timeLeft(): number {
-    return this.holds.size > 0 && this.lease!.isValid ? this.until - this.clock.now() : Infinity
+    return (this.isKept || this.holds.size > 0) && this.lease?.isValid
+      ? this.until - this.clock.now()
+      : Infinity
   }
 
   /**
@@ -118,6 +124,16 @@ export class QuorumLease {
     }
   }
 
+  /** Returns the present lease, which may have ended, and keeps renewing it. */
+  keep(): Lease {
+    if (!this.isKept) {
+      if (this.znode === undefined) this.renewals?.resume(this.clock.now())
+      this.isKept = true
+      this.extend(this.byCreation)
+    }
+    return this.lease!
+  }
+
   /** CLIENT-55b: calls `expire` after four timeouts with a connection. */
   startDeadline(timeout: number, expire: () => void): Cancel {
     this.countWaiting()
@@ -138,13 +154,16 @@ export class QuorumLease {
     if (timer.standstill(now) > 0) this.renewals?.paused(timer.setAt, timer.dueAt, now)
   }
 
-  connected(handshakeAt: number, timeout: number): void {
+  /** @param isNew whether this handshake has created the session */
+  connected(handshakeAt: number, timeout: number, isNew: boolean): void {
     this.scheduledAt = this.clock.now()
     this.renewals = new Renewals(timeout, handshakeAt, this.scheduledAt)
     // SESSION-43: this server may have granted a shorter timeout.
     this.until = Math.min(this.until, this.renewals.byHandshake)
+    this.byCreation = Math.min(isNew ? Infinity : this.byCreation, this.renewals.byHandshake)
     if (this.lease?.isValid) this.lease.lastUntil(this.until)
-    this.schedule()
+    if (this.isKept && isNew) this.extend(this.byCreation)
+    else this.schedule()
   }
 
   /** Records that a request or ping, sent at `sentAt`, has been answered. */
@@ -171,14 +190,15 @@ export class QuorumLease {
    * Ends the lease but keeps `renewals`: a local session's write can fail with SessionExpired on a live connection (SESSION-97).
    */
   end(why: string): void {
-    this.until = -Infinity
+    this.until = this.byCreation = -Infinity
     this.lease?.end('SessionExpired', why)
     this.schedule()
   }
 
-  /** The znode of a holder or a waiter; undefined if nobody needs the lease. */
+  /** The znode of a holder or a waiter, or else the root; undefined if nobody needs the lease. */
   private get znode(): string | undefined {
-    return this.holds.values().next().value ?? this.waiters.values().next().value?.znode
+    const own = this.holds.values().next().value ?? this.waiters.values().next().value?.znode
+    return own ?? (this.isKept ? '/' : undefined)
   }
 
   private addHold(znode: string): Hold {

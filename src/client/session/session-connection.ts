@@ -12,6 +12,7 @@ import {
   readWatcherEvent,
 } from '../../core/wire/index.js'
 import type { ClientEvents, ClientHost, Identity, SessionOptions } from '../client-host.js'
+import type { Lease } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
@@ -36,9 +37,9 @@ const maxWelcome = 1024
 const maxPause = 1000
 
 export class SessionConnection implements SessionContext, LoginHost {
-  /** CLIENT-22: valid while the session certainly exists. Each reply extends it. */
+  /** CLIENT-22: each reply extends it, so it can outlast the session (CLIENT-24). Applications get it only if they ask for that. */
   lease: SessionLease
-  /** CLIENT-51: the stricter lease for locks, which only a quorum renews. */
+  /** CLIENT-51: the lease of the session and its locks, which only a quorum renews. */
   readonly quorumLease: QuorumLease | undefined
   /** CLIENT-25: signals when the client has been disconnected for so long that its session must have expired. */
   readonly outage: SessionOutage
@@ -69,7 +70,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   private awaitsLease = false
   private readonly login: ServerLogin
   private readonly search: WritableSearch
-  private readonly identities: Identity[]
+  readonly identities: Identity[]
 
   constructor(
     private readonly host: ClientHost,
@@ -153,6 +154,11 @@ export class SessionConnection implements SessionContext, LoginHost {
     if ((this.isConnected || this.isReadOnly) && !this.login.isPending) this.sendIdentity(identity)
   }
 
+  /** The lease that locks use. From now on it is renewed, even while the client holds no lock. */
+  keepLease(): Lease {
+    return this.quorumLease?.keep() ?? this.lease
+  }
+
   /** @returns whether the request was not sent yet, and never will be */
   cancel(request: QueuedRequest): boolean {
     return this.requests.remove(request)
@@ -226,11 +232,12 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   takeSession(): void {
+    const isNew = this.session.id === 0n
     this.handshake.take()
     this.outage.end()
     if (!this.namesEnsemble) this.failures = 0
     this.renewLease(this.traffic.sentAt)
-    this.quorumLease?.connected(this.traffic.sentAt, this.session.timeout)
+    this.quorumLease?.connected(this.traffic.sentAt, this.session.timeout, isNew)
     this.checkConnection()
   }
 

@@ -1,6 +1,6 @@
 /** The async iterators ("loops") behind the client's `watch`, `watchData`, `watchChildren` and `states`. */
 import { EventType, type EventTypeName, type Stat } from '../../../spec/vocabulary/index.js'
-import { checkOptions, waitOptions, watchOptions, callOptions } from '../check-options.js'
+import { checkOptions, watchOptions, callOptions } from '../check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from '../client-types.js'
 import { onAbort } from '../or-aborted.js'
 import { absolute, relative } from '../requests-of-api.js'
@@ -25,7 +25,7 @@ export class ChangeLoops implements LoopHost {
 
   /** The state now, then each newer one. */
   async *states(call: Call): AsyncGenerator<ClientState, void> {
-    checkOptions('states', undefined, call, waitOptions)
+    checkOptions('states', undefined, call, callOptions)
     const { signal } = call
     const changeSignal = new ChangeSignal()
     this.shared.states.add(changeSignal)
@@ -144,7 +144,7 @@ class EventLoop extends WatchLoop<WatchEvent> {
       const { recursive = false } = this.options as WatchOptions
       await this.watch(recursive ? 'recursive' : 'persistent')
     } catch (error) {
-      return this.fail(error)
+      return this.requestFailed(error)
     }
     if (this.canContinue()) this.resume()
   }
@@ -233,7 +233,7 @@ class ValueLoop<Value extends { readonly stat: Stat }, Shown>
       this.newest = newest
       this.answer({ value: value === null ? null : this.source.shown(value), done: false })
     } catch (error) {
-      this.fail(error)
+      this.requestFailed(error)
     } finally {
       this.client.watched.turns.pass()
     }

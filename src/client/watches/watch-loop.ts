@@ -5,6 +5,7 @@ import type { Call, Znode } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { absolute } from '../requests-of-api.js'
 import type { Waits } from '../waits.js'
+import { hasCode } from '../zookeeper-error.js'
 import { SmallGenerator } from './small-generator.js'
 import type { WatchSignal, WatchMode, WatchedPaths } from './watched-paths.js'
 
@@ -77,6 +78,12 @@ export abstract class WatchLoop<T> extends SmallGenerator<T> {
     else if (this.client.isClosed) this.end()
     else return true
     return false
+  }
+
+  /** Closing the client fails a request in flight, but it ends a loop normally. */
+  protected requestFailed(error: unknown): void {
+    if (hasCode(error, 'SessionExpired') && this.client.isClosed) this.end()
+    else this.fail(error)
   }
 
   protected watch(mode: WatchMode): Promise<unknown> {

@@ -74,7 +74,7 @@ export class RecipeClient implements EnsembleClient {
 
   /** Whether the client's lease on this session is valid: it is sure that the session hasn't expired. */
   reliesOn(session: bigint): boolean {
-    return this.client?.session.id === session && this.client.session.lease.isValid
+    return this.client?.session.id === session && this.client.hasRecentAnswer
   }
 
   /** Whether the client believes that it holds a lock, or the like, in this session. */

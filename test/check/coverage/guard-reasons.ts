@@ -12,13 +12,6 @@ export const guardReasons: Readonly<Record<string, readonly string[]>> = {
     'service/serve#16 isRead: never false',
     'leader/OBSERVERINFO#1 hasNewerMembers: never false',
     'leader/broadcast.SYNCHRONIZED#2 isSynchronizing: never false',
-    'lock/acquiring.looking.CHILDREN#5 isUnordered: never false',
-    'semaphore/acquiring.looking.CHILDREN#4 isUnordered: never false',
-    'barrier/entering.looking.CHILDREN#5 isUnordered: never false',
-    'queue/putting.writing.DONE#2 isExhausted: never false',
-    'queue/putting.checking.ZNODE#3 isExhausted: never false',
-    'topic/publishing.writing.DONE#2 isExhausted: never false',
-    'topic/publishing.checking.ZNODE#3 isExhausted: never false',
   ],
   "the spec's leader sends no transaction up to the zxid of its snapshot": [
     'follower/synchronization.receiving.PROPOSAL#2 isInSnapshot: never evaluated',
@@ -93,10 +86,7 @@ export const guardReasons: Readonly<Record<string, readonly string[]>> = {
   'to save states, a lock is released only for the moment of one keep-alive': [
     'lease/connecting.WELCOME#2 isHeld: never false',
   ],
-  'nobody deletes the parent, so only exhausted numbers refuse the write': [
-    'queue/putting.REFUSED#1 isExhausted: never false',
-    'topic/publishing.REFUSED#1 isExhausted: never false',
-  ],
+  'nobody deletes the parent, so only exhausted numbers refuse the write': [],
   'a member learns of the loss of its znode first, by ENDED or DELETED': [
     'membership/changing.looking.ZNODE#1 isOwn: never false',
   ],

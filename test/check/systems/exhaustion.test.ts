@@ -9,26 +9,26 @@ import { brokenBy, modelOf } from './recipe-models.js'
 
 const bounds = { exhaustion: true, calls: 1, ends: 1, losses: 1, lag: 0 }
 
-/** A guard that decides on the children alone. */
-const deciding =
-  (guard: string, decide: (children: readonly string[]) => boolean): Change =>
-  (machine) =>
-    machine.provide({
-      guards: {
-        [guard]: ({ event }: { event: Answer }) => event.type === 'CHILDREN' && decide(event.children),
-      },
-    })
+/** The client never notices that the numbers are used up, and counts only lower numbers as ahead of it. */
+const unaware: Change = (machine) =>
+  machine.provide({
+    guards: {
+      isUnordered: () => false,
+      isAmongFirst: ({ event }: { event: Answer }) =>
+        event.type === 'CHILDREN' && countLower(event.children) < 2,
+    },
+  })
 
 const countLower = (children: readonly string[]): number =>
   children.filter((path) => numberOf(path) < numberOf(children.find(isOwn)!)).length
 
 const trustingDone = (state: string): Change =>
-  patch({ states: { [state]: { states: { writing: { on: { DONE: { guard: null } } } } } } })
+  patch({ states: { [state]: { states: { writing: { on: { DONE: { '#1': null } } } } } } })
 
 const recipes = [
-  ['lock', 'LOCK-48', deciding('isFirst', (children) => countLower(children) === 0)],
-  ['semaphore', 'SEMAPHORE-30', deciding('isAmongFirst', (children) => countLower(children) < 2)],
-  ['barrier', 'BARRIER-32', deciding('isOrdered', () => true)],
+  ['lock', 'LOCK-48', unaware],
+  ['semaphore', 'SEMAPHORE-30', unaware],
+  ['barrier', 'BARRIER-32', unaware],
   ['queue', 'QUEUE-31', trustingDone('putting')],
   ['topic', 'TOPIC-32', trustingDone('publishing')],
 ] as const

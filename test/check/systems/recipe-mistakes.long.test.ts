@@ -65,7 +65,7 @@ const mistakes: readonly (readonly [
     'LOCK-46',
     'a client that waits although it only takes a free lock',
     patch({
-      states: { acquiring: { states: { looking: { on: { CHILDREN: { '#3': { target: 'watching' } } } } } } },
+      states: { acquiring: { states: { looking: { on: { CHILDREN: { '#4': { target: 'watching' } } } } } } },
     }),
     few,
   ],
@@ -77,7 +77,7 @@ const mistakes: readonly (readonly [
       states: {
         acquiring: {
           states: {
-            looking: { on: { CHILDREN: { '#3': { target: '#semaphore.holding', actions: 'remember' } } } },
+            looking: { on: { CHILDREN: { '#4': { target: '#semaphore.holding', actions: 'remember' } } } },
           },
         },
       },
@@ -175,7 +175,7 @@ const mistakes: readonly (readonly [
       },
       actions: {
         chooseOld: named<TopicContext, TopicEvents>().does<'CHILDREN'>((_, { children }) => ({
-          old: children.find((path) => path.includes('/event-')) ?? null,
+          old: children.filter((path) => path.includes('/event-')),
         })),
       },
     }),

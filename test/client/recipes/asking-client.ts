@@ -10,6 +10,7 @@ import type {
 import { onAbort } from '../../../src/client/or-aborted.js'
 import { hasCode, ZooKeeperError } from '../../../src/client/zookeeper-error.js'
 import type { Change, Request, SeenZnode } from '../../../spec/recipes/request.js'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import { zero } from '../../../spec/recipes/znodes.js'
 
 interface PendingRequest {
@@ -24,6 +25,7 @@ const unknown = (): ZooKeeperError => new ZooKeeperError('ConnectionLoss', 'test
 export class AskingClient {
   readonly state = 'connected'
   readonly chroot = ''
+  readonly hasRecentAnswer = true
   private ids = 0
   private ending = new AbortController()
   session: Session = this.newSession(1n)
@@ -129,6 +131,10 @@ export class AskingClient {
     this.onDeletion.add(action)
     return () => void this.onDeletion.delete(action)
   }
+
+  /** Neither ACLs nor leases are part of the recipes' machines. */
+  aclBelow = async () => openAcl
+  holdLease = async () => undefined
 
   /** CLIENT-39 is no part of the machines. */
   hadNoEffect(): Promise<boolean> {

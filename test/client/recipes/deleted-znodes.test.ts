@@ -116,7 +116,6 @@ test('TOPIC-24: a reader whose place is deleted joins again, and reports that it
   const events = await news.subscribe({ signal: AbortSignal.timeout(30_000) })
   await deleteChild(client, '/news', /-at-/)
   await news.publish('first')
-  t.is((await events.next()).value?.toString(), 'first')
   t.is((await events.next()).value, null)
   await news.publish('second')
   t.is((await events.next()).value?.toString(), 'second')

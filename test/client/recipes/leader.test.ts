@@ -12,6 +12,7 @@ test('LOCK-50, LOCK-51: everybody learns who leads, and the next one takes over'
   const lead = await first!.lead('/group', 'one')
   t.is(await next(), 'one')
   const waiting = second!.lead('/group', 'two')
+  while ((await reader!.contenders('/group')).length < 2);
   await first!.close()
   t.true(lead.signal.aborted)
   t.is(await next(), 'two')

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import { type Client, connect, type ConnectOptions, ZooKeeperError } from '../../../src/client/io/connect.js'
 import { type EmbeddedServer, startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../../support/relay.js'
@@ -79,7 +80,8 @@ for (const isLost of [true, false])
   test(`COUNTER-13, COUNTER-15: if ${isLost ? 'a request' : 'an answer'} is lost, and the session too, a client finds out what can be known`, async (t) => {
     await using server = await startServer()
     await using relay = await Relay.to(server.port)
-    await using client = await connect(relay.address)
+    // The write is the first request, because the client needn't read an ACL.
+    await using client = await connect(relay.address, { recipeAcl: openAcl })
     await using other = await connect(server.address)
     for (const path of ['/value', '/jobs']) await other.create(path)
     const jobs = async (): Promise<number> =>

@@ -56,7 +56,8 @@ test('QUEUE-23, QUEUE-24: an item that isn’t finished goes to another client',
   await two!.close()
 })
 
-test('a hundred that take at once ask a few times for each item', async (t) => {
+// Serial, because the channel reports the requests of all clients.
+test.serial('a hundred that take at once ask a few times for each item', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
   let requests = 0
@@ -122,5 +123,30 @@ test.serial(
     await t.throwsAsync(client.queue('/undeletable').take({ signal: call.signal }), { any: true })
     await deleting
     t.regex((await client.getChildren('/undeletable')).children.join(), /claim-/)
+  },
+)
+
+test.serial(
+  'QUEUE-26: emptying a long queue lists few names for each item, and keeps the order',
+  async (t) => {
+    await using server = await startServer()
+    await using client = await connect(server.address)
+    await client.create('/jobs')
+    const jobs = Array.from({ length: 640 }, (_, at) => `${at}`)
+    await client.multi(jobs.map((data) => ({ create: '/jobs/item-', data, options: { sequential: true } })))
+    const queue = client.queue('/jobs')
+    await (await queue.take()).release()
+    let listings = 0
+    const count = (call: unknown): void =>
+      void (listings += Number((call as { operation: string }).operation === 'getChildren'))
+    const started = channel('tracing:zookeeper:request:start')
+    started.subscribe(count)
+    for (const job of jobs.slice(0, 100)) {
+      await using item = await queue.take()
+      t.is(item.data.toString(), job)
+      await item.finish()
+    }
+    started.unsubscribe(count)
+    t.true(listings <= 11, `${listings} listings`)
   },
 )

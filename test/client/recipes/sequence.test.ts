@@ -1,6 +1,7 @@
 /** Recipes at the end of a folder's counter. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import { type Client, connect } from '../../../src/client/io/connect.js'
 import { contendersIn } from '../../../src/client/recipes/contenders.js'
 import { start } from '../../support/data-directory.js'
@@ -26,7 +27,7 @@ async function withOldFolder(t: ExecutionContext, folder = '/old') {
   t.teardown(() => server.stop())
   const relay = await Relay.to(server.port)
   t.teardown(() => relay.close())
-  const client = await connect(relay.address)
+  const client = await connect(relay.address, { recipeAcl: openAcl })
   t.teardown(() => client.close())
   for (const path of new Set(['/old', folder])) await client.create(path)
   const { tree } = server.core.state

@@ -1,4 +1,5 @@
 /** Clients that publish events on a server, and readers. */
+import { channel } from 'node:diagnostics_channel'
 import test from 'ava'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
@@ -53,4 +54,21 @@ test('TOPIC-24: a reader learns that it may have missed events', async (t) => {
   await publisher!.close()
   await reader!.close()
   t.true((await events.next()).done)
+})
+
+test.serial('TOPIC-11: clean deletes a backlog from one listing, and then looks once more', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  await client.create('/news')
+  await client.multi(
+    Array.from({ length: 250 }, () => ({ create: '/news/event-', options: { sequential: true } })),
+  )
+  const operations: string[] = []
+  const note = (call: unknown): void => void operations.push((call as { operation: string }).operation)
+  const started = channel('tracing:zookeeper:request:start')
+  started.subscribe(note)
+  await client.topic('/news').clean()
+  started.unsubscribe(note)
+  t.deepEqual(operations, ['getChildren', 'multi', 'multi', 'multi', 'getChildren'])
+  t.deepEqual((await client.getChildren('/news')).children, [])
 })

@@ -1,12 +1,13 @@
-/** `npm run bench -- growth`: measures each kind of work at N and 10 N, to find what grows faster than its input (WIRE-85). */
-import type { Cost } from './cost-meter.js'
+/** `npm run bench -- growth`: measures each kind of work at N and at a multiple of N, to find what grows faster than its input (WIRE-85). */
+import { type Cost, startMeter } from './cost-meter.js'
 import { compareCosts, type Growth } from './growth-table.js'
 import { MeasuredServer } from './measured-server.js'
+import { recipeSizes } from './recipe-sizes.js'
 import { requestSizes } from './request-sizes.js'
 import type { Row, Size } from './sizes.js'
 import { stateSizes } from './state-sizes.js'
 
-export const sizes: readonly Size[] = [...requestSizes, ...stateSizes]
+export const sizes: readonly Size[] = [...requestSizes, ...stateSizes, ...recipeSizes]
 
 /** A row is repeated until it has used so much processor time, so that it pays its share of garbage collections. */
 const enoughMs = 30
@@ -47,14 +48,15 @@ async function measureGrowth(
   progress: (line: string) => void,
 ): Promise<Growth[]> {
   const lines = new Map<Row, Growth>()
+  const { factor = 10 } = size
   let { rows } = size
   for (let attempt = 1; attempt <= attempts && rows.length > 0; attempt++) {
     if (attempt > 1) progress(`  again: ${rows.map(({ subject }) => subject).join(', ')}`)
     // The larger size comes first. Code that isn't compiled yet would make N dear, and hide a square.
-    const large = await measureRows(server, { ...size, rows, n: 10 * size.n })
+    const large = await measureRows(server, { ...size, rows, n: factor * size.n })
     const small = await measureRows(server, { ...size, rows })
     for (const [at, row] of rows.entries())
-      lines.set(row, compareCosts(nameRow(row, size), size.n, small[at]!, large[at]!))
+      lines.set(row, compareCosts(nameRow(row, size), size.n, small[at]!, large[at]!, factor))
     rows = rows.filter((row) => lines.get(row)!.isMarked)
   }
   return [...lines.values()]
@@ -66,7 +68,7 @@ async function measureRows(server: MeasuredServer, size: Size): Promise<Cost[]> 
   const costs: Cost[] = []
   for (const row of size.rows) {
     try {
-      costs.push(await measureRow(server, row, size.n))
+      costs.push(await measureRow(server, row, size))
     } catch (error) {
       throw new Error(`${nameRow(row, size)}, at ${size.n}: ${(error as Error).message}`, { cause: error })
     }
@@ -76,15 +78,26 @@ async function measureRows(server: MeasuredServer, size: Size): Promise<Cost[]> 
 }
 
 /** The first round begins without garbage and gives the memory. It also warms the code, so the later ones give the time. */
-async function measureRow(server: MeasuredServer, { before, work, after }: Row, n: number): Promise<Cost> {
+async function measureRow(
+  server: MeasuredServer,
+  { before, work, after }: Row,
+  { n, includesClient }: Size,
+): Promise<Cost> {
   const run = async (isFirst: boolean): Promise<Cost> => {
     await before?.(server, n)
     if (isFirst) await server.call('collectGarbage')
     await server.call('beginMeasuring')
+    const endOwn = includesClient && startMeter()
     await work(server, n)
+    const own = endOwn?.()
     const cost = await server.call('endMeasuring')
     await after?.(server, n)
-    return cost
+    if (own === undefined) return cost
+    return {
+      ms: cost.ms + own.ms,
+      pieceMs: Math.max(cost.pieceMs, own.pieceMs),
+      bytes: cost.bytes + own.bytes,
+    }
   }
   const first = await run(true)
   let [rounds, ms, pieceMs] = [0, 0, first.pieceMs]

@@ -1,4 +1,4 @@
-/** Compares the costs at N and 10 N, and prints them. */
+/** Compares the costs at N and at a multiple of N, and prints them. */
 import { amount } from '../../../src/base/text/format-numbers.js'
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
 import type { Cost } from './cost-meter.js'
@@ -6,6 +6,7 @@ import type { Cost } from './cost-meter.js'
 export interface Growth {
   readonly name: string
   readonly n: number
+  readonly factor: number
   readonly small: Cost
   readonly large: Cost
   readonly timeRatio: number
@@ -13,29 +14,32 @@ export interface Growth {
   readonly isMarked: boolean
 }
 
-const maxGrowth = 15
+/** How much faster than its size a cost may grow. */
+const maxExcess = 1.5
 const longPieceMs = 50
 /** So much garbage may or may not be collected when the memory is read. */
 const noiseBytes = 4 << 20
 
-export function compareCosts(name: string, n: number, small: Cost, large: Cost): Growth {
+export function compareCosts(name: string, n: number, small: Cost, large: Cost, factor = 10): Growth {
   const timeRatio = large.ms / small.ms
   const memoryRatio = Math.max(large.bytes, noiseBytes) / Math.max(small.bytes, noiseBytes)
   return {
     name,
     n,
+    factor,
     small,
     large,
     timeRatio,
     memoryRatio,
-    isMarked: Math.max(timeRatio, memoryRatio) > maxGrowth,
+    isMarked: Math.max(timeRatio, memoryRatio) > maxExcess * factor,
   }
 }
 
 export function growthTable(lines: readonly Growth[]): string {
-  const cells = lines.map(({ name, n, small, large, timeRatio, memoryRatio, isMarked }) => [
+  const cells = lines.map(({ name, n, factor, small, large, timeRatio, memoryRatio, isMarked }) => [
     name,
     amount(n),
+    amount(factor * n),
     small.ms.toFixed(1),
     large.ms.toFixed(1),
     `${timeRatio.toFixed(1)}x`,
@@ -44,7 +48,18 @@ export function growthTable(lines: readonly Growth[]): string {
     large.pieceMs.toFixed(0),
     isMarked ? 'GROWS' : '',
   ])
-  const titles = ['work: what N counts', 'N', 'ms at N', 'at 10 N', 'time', 'MB', 'memory', 'piece', '']
+  const titles = [
+    'work: what N counts',
+    'N',
+    'large',
+    'ms at N',
+    'at large',
+    'time',
+    'MB',
+    'memory',
+    'piece',
+    '',
+  ]
   const [head = '', ...rows] = alignColumns([titles, ...cells], (column) => column > 0).map((line) =>
     line.trimEnd(),
   )
@@ -55,9 +70,10 @@ export function growthTable(lines: readonly Growth[]): string {
     '-'.repeat(head.length),
     ...rows,
     '',
-    "Times are processor time of the server's thread. The piece is the longest turn of its event loop at 10 N, in ms.",
-    `MB is the growth of heap and buffers at 10 N. In the ratio, less than ${noiseBytes >> 20} MB counts as that much.`,
-    `Rows: ${lines.length}. Growing by more than ${maxGrowth}: ${marked}. With a piece above ${longPieceMs} ms: ${long}.`,
+    "Times are processor time of the server's thread, and for recipes of the client's too.",
+    'The piece is the longest turn of an event loop at the large size, in ms.',
+    `MB is the growth of heap and buffers at the large size. In the ratio, less than ${noiseBytes >> 20} MB counts as that much.`,
+    `Rows: ${lines.length}. Growing over ${maxExcess} times as fast as the size: ${marked}. With a piece above ${longPieceMs} ms: ${long}.`,
     '',
   ].join('\n')
 }

@@ -4,6 +4,7 @@ import { connect } from 'node:net'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import type { Request } from '../../../spec/vocabulary/index.js'
+import { type Client, connect as connectClient } from '../../../src/client/io/connect.js'
 import { createRequest, sendRequest } from '../../../src/server/io/http.js'
 import { CountingSession } from './counting-session.js'
 import type { MeasuredProcess, Ports } from './measured-process.js'
@@ -18,6 +19,7 @@ export class MeasuredServer {
     execArgv: ['--expose-gc'],
   })
   private ports!: Ports
+  private library: Promise<Client> | undefined
 
   /** Starts an empty server, or an ensemble, with one session. */
   async start(servers: number): Promise<void> {
@@ -25,7 +27,14 @@ export class MeasuredServer {
     await this.connect(1)
   }
 
+  /** A client of `zoospec/client`, until `stop`. */
+  client(): Promise<Client> {
+    return (this.library ??= connectClient(`127.0.0.1:${this.ports.client}`, { sessionTimeout: 40_000 }))
+  }
+
   async stop(): Promise<void> {
+    await (await this.library)?.close()
+    this.library = undefined
     await this.disconnect()
     await this.call('stop')
   }

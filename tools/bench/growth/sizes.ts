@@ -8,6 +8,10 @@ export interface Size {
   /** What N counts. */
   readonly name: string
   readonly n: number
+  /** The larger size is this many times N; 10 by default. */
+  readonly factor?: number
+  /** Whether the client's processor time and memory count too. */
+  readonly includesClient?: true
   /** With more than one, clients use a follower, and the cost is that of all servers. */
   readonly servers?: number
   /** Brings an empty server to the size. */
