@@ -128,7 +128,7 @@ const faultShape = (all: number) =>
       const shape = typeof field === 'string' ? shapes[field] : v.picklist(field)
       return [name, type === 'fullDisk' && name === 'files' ? v.optional(shape) : shape] as const
     })
-    return exactFields({
+    return exactFields<v.ObjectEntries>({
       type: v.string(),
       ...Object.fromEntries(own),
       ...(type === 'crash' && { settings: v.optional(anyObject()) }),
