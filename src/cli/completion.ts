@@ -1,10 +1,10 @@
-/** `zoospec completion`: a shell script that completes verbs, their flags, and files. */
+/** `zoospec completion`: a shell script that completes commands, their flags, and files. */
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineSyntax, parseArguments, allFlags } from './arguments/syntax.js'
 import { isCurrent } from './serve/load-serve.js'
 import { UsageError } from './usage.js'
-import type { Verb, VerbModule } from './verb.js'
+import type { Command, CommandModule } from './command.js'
 
 const syntax = defineSyntax({
   usage: 'completion bash|zsh',
@@ -15,17 +15,17 @@ To load it in every shell, add that line to ~/.bashrc. For zsh, use ~/.zshrc and
   flags: {},
 })
 
-/** The build writes the script here: loading all verbs would delay each new shell by seconds. */
+/** The build writes the script here: loading all commands would delay each new shell by seconds. */
 export const builtScript = fileURLToPath(new URL('./completion.bash', import.meta.url))
 
-export const completionOf = (verbs: readonly Verb[]): VerbModule => ({
+export const completionOf = (commands: readonly Command[]): CommandModule => ({
   syntax,
   async main(args) {
     const { positional } = parseArguments(syntax, args)
     const [shell] = positional
     if (shell !== 'bash' && shell !== 'zsh')
       throw new UsageError(`completion needs bash or zsh${shell === undefined ? '' : `, found "${shell}"`}`)
-    process.stdout.write(await completionScript(shell, verbs))
+    process.stdout.write(await completionScript(shell, commands))
     return 0
   },
 })
@@ -35,21 +35,21 @@ const zshPrelude = `(( $+functions[compdef] )) || { autoload -Uz compinit && com
 autoload -U +X bashcompinit && bashcompinit
 `
 
-export async function completionScript(shell: 'bash' | 'zsh', verbs: readonly Verb[]): Promise<string> {
-  const script = isCurrent(builtScript) ? readFileSync(builtScript, 'utf8') : await bashScript(verbs)
+export async function completionScript(shell: 'bash' | 'zsh', commands: readonly Command[]): Promise<string> {
+  const script = isCurrent(builtScript) ? readFileSync(builtScript, 'utf8') : await bashScript(commands)
   return shell === 'zsh' ? zshPrelude + script : script
 }
 
-export async function bashScript(verbs: readonly Verb[]): Promise<string> {
+export async function bashScript(commands: readonly Command[]): Promise<string> {
   const cases: string[] = []
   // The shell takes the first case that matches, so `conform peer` must precede `conform`.
-  for (const { name, load } of verbs.toSorted((one, other) => other.name.length - one.name.length)) {
+  for (const { name, load } of commands.toSorted((one, other) => other.name.length - one.name.length)) {
     const flags = Object.keys(allFlags((await load()).syntax)).map((flag) => `--${flag}`)
     cases.push(`    '${name} '*) words='${flags.join(' ')}' ;;`)
   }
-  // The second words of verbs such as `trace check`.
-  const seconds = verbs.filter(({ name }) => name.includes(' ')).map(({ name }) => name.split(' '))
-  const first = [...new Set(verbs.map(({ name }) => name.split(' ')[0]))].join(' ')
+  // The second words of commands such as `trace check`.
+  const seconds = commands.filter(({ name }) => name.includes(' ')).map(({ name }) => name.split(' '))
+  const first = [...new Set(commands.map(({ name }) => name.split(' ')[0]))].join(' ')
   return `_zoospec() {
   local words='' written="\${COMP_WORDS[*]:1:$((COMP_CWORD-1))} " current="\${COMP_WORDS[COMP_CWORD]}"
   case "$written" in

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The `zoospec` command; `verbs.ts` lists its verbs. */
+/** The `zoospec` program; `commands.ts` lists its commands. */
 import { inspect } from 'node:util'
 import { InputError } from '../check/model/input-error.js'
 import { CompileError } from '../core/machine/structure.js'

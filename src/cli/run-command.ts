@@ -1,9 +1,9 @@
-/** Runs a command line: finds the verb, or prints help. */
+/** Runs a command line: finds the command, or prints help. */
 import { readFileSync } from 'node:fs'
 import { nearest } from '../base/text/nearest-name.js'
 import { succeedWhenUnread } from './terminal/closed-pipe.js'
 import { UsageError } from './usage.js'
-import { findVerb, overview, verbs } from './verbs.js'
+import { findCommand, overview, commands } from './commands.js'
 
 const asksForHelp = (argument: string): boolean => argument === '--help' || argument === '-h'
 
@@ -20,17 +20,17 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   }
   const isHelp = first === 'help'
   const named = isHelp ? others : args
-  const found = findVerb(named)
-  if (found === undefined) throw Object.assign(unknownVerb(named), { help: overview() })
-  const { verb, rest } = found
-  const { syntax, main } = await verb.load()
+  const found = findCommand(named)
+  if (found === undefined) throw Object.assign(unknownCommand(named), { help: overview() })
+  const { command, rest } = found
+  const { syntax, main } = await command.load()
   // Loaded on demand, so that `serve` finds the parser in its bundle.
   const help = async () => (await import('./arguments/syntax.js')).formatHelp(syntax, rest)
   if (isHelp || rest.some(asksForHelp)) {
     write(await help())
     return 0
   }
-  if (verb.onlyPrints) succeedWhenUnread()
+  if (command.onlyPrints) succeedWhenUnread()
   try {
     return await main(rest)
   } catch (error) {
@@ -39,10 +39,10 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   }
 }
 
-function unknownVerb(args: readonly string[]): UsageError {
+function unknownCommand(args: readonly string[]): UsageError {
   const [first = ''] = args
   if (first.startsWith('-')) return new UsageError(`unknown flag ${first}; flags follow the command`)
-  const names = verbs.map(({ name }) => name)
+  const names = commands.map(({ name }) => name)
   const begun = names.find((name) => name.startsWith(`${first} `))
   const meant = begun ?? nearest(first, names)
   return new UsageError(`unknown command ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`)

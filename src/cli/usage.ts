@@ -13,7 +13,7 @@ export function unexpected(name: string, text: string, expected: string): never 
   throw new UsageError(`${name} is "${text}"; expected ${expected}`)
 }
 
-/** Throws an {@link InputError} on Windows. @param what the verb or flag that starts commands */
+/** Throws an {@link InputError} on Windows. @param what the command or flag that starts commands */
 export function requireShell(what: string): void {
   if (process.platform === 'win32')
     throw new InputError(`${what} needs sh and process groups, which Windows lacks; run it in WSL`)

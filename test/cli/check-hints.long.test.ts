@@ -5,7 +5,7 @@ import { type Engine, engine } from '../../src/check/io/engine.js'
 import { check } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import type { ModelRequest } from '../../src/check/model/counterexample.js'
-import { checkWith } from '../../src/cli/check/check-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../src/check/io/engine.js'
-import { checkWith } from '../../src/cli/check/check-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
 import { kept } from '../support/output.js'
 import { atNight } from '../support/skips.js'
 

@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava'
 import { type Engine, engine } from '../../src/check/io/engine.js'
 import { check } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
-import { checkWith } from '../../src/cli/check/check-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
 import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/output.js'
 

@@ -3,12 +3,12 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'n
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
-import { main as logRecover } from '../../src/cli/log/recover-verb.js'
-import { main as logShow } from '../../src/cli/log/show-verb.js'
-import { main as logVerify } from '../../src/cli/log/verify-verb.js'
-import { main as snapshotDiff } from '../../src/cli/snapshot/diff-verb.js'
-import { main as snapshotShow } from '../../src/cli/snapshot/show-verb.js'
-import { main as snapshotVerify } from '../../src/cli/snapshot/verify-verb.js'
+import { main as logRecover } from '../../src/cli/log/recover-command.js'
+import { main as logShow } from '../../src/cli/log/show-command.js'
+import { main as logVerify } from '../../src/cli/log/verify-command.js'
+import { main as snapshotDiff } from '../../src/cli/snapshot/diff-command.js'
+import { main as snapshotShow } from '../../src/cli/snapshot/show-command.js'
+import { main as snapshotVerify } from '../../src/cli/snapshot/verify-command.js'
 import type { LongOutput } from '../../src/cli/terminal/output.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { nodeCompression } from '../../src/server/io/disk/node-compression.js'
@@ -23,9 +23,9 @@ import { create } from '../support/requests.js'
 
 const createSized = (path: string, size: number) => create(path, 0, openAcl, Buffer.alloc(size, 'x'))
 
-type Verb = (args: readonly string[], output: LongOutput) => Promise<number>
+type Command = (args: readonly string[], output: LongOutput) => Promise<number>
 
-async function run(verb: Verb, ...args: readonly string[]): Promise<{ code: number; lines: string[] }> {
+async function run(verb: Command, ...args: readonly string[]): Promise<{ code: number; lines: string[] }> {
   const lines: string[] = []
   const code = await verb(args, { line: (text) => void lines.push(text), flush: async () => {} })
   return { code, lines }

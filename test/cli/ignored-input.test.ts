@@ -1,8 +1,8 @@
-/** A verb refuses input that it would ignore, and a user's file can't end it with 0. */
+/** A command refuses input that it would ignore, and a user's file can't end it with 0. */
 import { join } from 'node:path'
 import test from 'ava'
 import { loadModel, rejectUnreadBounds } from '../../src/check/io/model-file.js'
-import { checkWith } from '../../src/cli/check/check-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
 import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
 import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'

@@ -1,4 +1,4 @@
-/** Ctrl-C while a verb has temporary folders, as with a server that it started: it still reports its progress. */
+/** Ctrl-C while a command has temporary folders, as with a server that it started: it still reports its progress. */
 // runner: computes, alone
 import { existsSync } from 'node:fs'
 import { once } from 'node:events'

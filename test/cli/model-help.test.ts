@@ -2,8 +2,8 @@
 // runner: computes
 import test from 'ava'
 import { parseArguments, type Syntax } from '../../src/cli/arguments/syntax.js'
-import { syntax as check } from '../../src/cli/check/check-verb.js'
-import { syntax as traces } from '../../src/cli/traces/traces-verb.js'
+import { syntax as check } from '../../src/cli/check/check-command.js'
+import { syntax as traces } from '../../src/cli/traces/traces-command.js'
 import { helpOf, wholeHelpOf } from '../support/help.js'
 
 for (const [verb, syntax] of Object.entries<Syntax>({ check, traces })) {

@@ -1,17 +1,17 @@
-/** A verb's output files: wrong names are refused before it starts, and a failed write doesn't lose the result. */
+/** A command's output files: wrong names are refused before it starts, and a failed write doesn't lose the result. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
-import { checkWith } from '../../src/cli/check/check-verb.js'
-import { conformPeerWith } from '../../src/cli/conform-peer/conform-peer-verb.js'
-import { conformWith } from '../../src/cli/conform/conform-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
+import { conformPeerWith } from '../../src/cli/conform-peer/conform-peer-command.js'
+import { conformWith } from '../../src/cli/conform/conform-command.js'
 import { main as diagrams } from '../../src/cli/diagrams.js'
-import { diffWith } from '../../src/cli/diff/diff-verb.js'
+import { diffWith } from '../../src/cli/diff/diff-command.js'
 import { checkWritable, writeOrReport } from '../../src/cli/arguments/output-files.js'
-import { main as merge } from '../../src/cli/merge/merge-verb.js'
-import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
-import { main as traces } from '../../src/cli/traces/traces-verb.js'
+import { main as merge } from '../../src/cli/merge/merge-command.js'
+import { main as simulate } from '../../src/cli/simulate/simulate-command.js'
+import { main as traces } from '../../src/cli/traces/traces-command.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
@@ -25,7 +25,7 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
   const there = temporaryFolder(t)
   const missing = join(there, 'missing', 'out')
   const launched = ['--launch', 'false']
-  const verbs: readonly (readonly [name: string, run: () => Promise<number>])[] = [
+  const commands: readonly (readonly [name: string, run: () => Promise<number>])[] = [
     ...['html', 'junit', 'tap'].flatMap((flag) => [
       [flag, () => conformWith([...launched, `--${flag}`, missing], kept())] as const,
       [flag, () => conformPeerWith([...launched, `--${flag}`, missing], kept())] as const,
@@ -33,7 +33,7 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
     ['out', () => simulate(['--out', missing], kept())],
     ['out', () => traces(['--model', 'session', '--out', missing], kept())],
   ]
-  for (const [name, run] of verbs) {
+  for (const [name, run] of commands) {
     const error = await t.throwsAsync(run, { instanceOf: UsageError })
     t.regex(error!.message, new RegExp(`^--${name}: .*missing/out can't be written: ENOENT`))
   }

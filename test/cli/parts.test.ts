@@ -6,10 +6,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import test from 'ava'
-import { checkWith } from '../../src/cli/check/check-verb.js'
-import { main as merge } from '../../src/cli/merge/merge-verb.js'
+import { checkWith } from '../../src/cli/check/check-command.js'
+import { main as merge } from '../../src/cli/merge/merge-command.js'
 import { PartRecord } from '../../src/cli/part/part-record.js'
-import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
+import { main as simulate } from '../../src/cli/simulate/simulate-command.js'
 import { InputError } from '../../src/check/model/input-error.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
@@ -21,14 +21,15 @@ import type { MergedReport } from '../../src/base/shards/merge-parts.js'
 import type { PartReport } from '../../src/base/shards/part-report.js'
 import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
-import { kept, runVerb } from '../support/output.js'
+import { kept, runCliCommand } from '../support/output.js'
 import { onPosix } from '../support/skips.js'
 
-type Verb = (args: readonly string[], output: never) => Promise<number>
+type Command = (args: readonly string[], output: never) => Promise<number>
 
-const checkVerb: Verb = (args, output) => checkWith(engine, args, output, new AbortController().signal)
+const checkCommand: Command = (args, output) => checkWith(engine, args, output, new AbortController().signal)
 
-const run = (verb: Verb, ...args: readonly string[]) => runVerb((output) => verb(args, output as never))
+const run = (verb: Command, ...args: readonly string[]) =>
+  runCliCommand((output) => verb(args, output as never))
 
 const partWith = (fields: Partial<PartReport>): string =>
   JSON.stringify({
@@ -63,12 +64,12 @@ test('seeds are the same runs, however many parts there are', async (t) => {
 test('a part reports its seeds, and the next run continues after them', async (t) => {
   const folder = temporaryFolder(t)
   const size = ['--clients', '1', '--minutes', '1']
-  const part = await run(simulate as Verb, ...size, '--shard', '1/1', '--report', folder)
+  const part = await run(simulate as Command, ...size, '--shard', '1/1', '--report', folder)
   t.is(part.code, 0)
   t.regex(part.text, /^seed 1: no rule broken.*\npart 1\/1: wrote .*simulate-1-of-1\.json\n$/)
-  const merged = await run(merge as Verb, folder)
+  const merged = await run(merge as Command, folder)
   t.regex(merged.text, /found nothing: 1 seeds in 1 of 1 parts/)
-  const next = await run(simulate as Verb, ...size, '--after', join(folder, 'merged.json'))
+  const next = await run(simulate as Command, ...size, '--after', join(folder, 'merged.json'))
   t.regex(next.text, /^seed 2: /)
 })
 
@@ -79,7 +80,7 @@ test('a run after others hands on what they reached', async (t) => {
   const shared = { verb: 'simulate', flags: { seed: '1', seeds: '1' }, files: {} }
   const merged = { format: 'zoospec-merged/1', run: shared, reached: ['an old step'], schedules }
   writeFileSync(join(folder, 'merged.json'), JSON.stringify(merged))
-  await run(simulate as Verb, ...size, '--after', join(folder, 'merged.json'), '--report', folder)
+  await run(simulate as Command, ...size, '--after', join(folder, 'merged.json'), '--report', folder)
   const report = JSON.parse(readFileSync(join(folder, 'simulate-1-of-1.json'), 'utf8')) as PartReport
   t.true(report.reached.includes('an old step'))
   t.deepEqual(report.schedules?.[0], JSON.parse(JSON.stringify(schedules[0])))
@@ -90,8 +91,8 @@ test('random walks continue from merged ones, and their parts count once', async
   const bounds = ['--model', 'election', '--servers', '2', '--states', '2000', '--workers', '1']
   const walks = async (name: string, ...more: readonly string[]) => {
     for (const shard of ['1/2', '2/2'])
-      await run(checkVerb, '--walk', ...bounds, '--shard', shard, '--report', join(folder, name), ...more)
-    await run(merge as Verb, join(folder, name))
+      await run(checkCommand, '--walk', ...bounds, '--shard', shard, '--report', join(folder, name), ...more)
+    await run(merge as Command, join(folder, name))
     return JSON.parse(readFileSync(join(folder, name, 'merged.json'), 'utf8')) as MergedReport
   }
   const taken = ({ walked }: MergedReport) =>
@@ -101,8 +102,8 @@ test('random walks continue from merged ones, and their parts count once', async
   t.is(second.run.flags['seed'], '2')
   t.true(taken(second) > taken(first) && taken(second) < 2.5 * taken(first))
   const after = ['--after', join(folder, 'first/merged.json')]
-  await t.throwsAsync(run(checkVerb, ...bounds, ...after), { message: /--after needs --walk/ })
-  await t.throwsAsync(run(simulate as Verb, ...after), {
+  await t.throwsAsync(run(checkCommand, ...bounds, ...after), { message: /--after needs --walk/ })
+  await t.throwsAsync(run(simulate as Command, ...after), {
     message: /is a merged report of zoospec check; expected one of zoospec simulate/,
   })
 })
@@ -123,7 +124,7 @@ test('an interrupted part is unfinished, with the models that it has not begun',
   const folder = temporaryFolder(t)
   const args = ['--shard', '1/1', '--report', folder]
   await checkWith(engine, args, kept(), AbortSignal.abort())
-  const { text, code } = await run(merge as Verb, folder)
+  const { text, code } = await run(merge as Command, folder)
   t.is(code, 3)
   t.regex(text, /part 1\/1 was stopped: 0 of \d+ models ran/)
 })
@@ -150,7 +151,7 @@ onPosix(test)(
     mkdirSync(folder)
     const again = 'npx zoospec simulate --schedule {dir}/simulation-4.json --log'
     writeFileSync(join(folder, 'a.json'), partWith({ findings: [{ key: 'A-1', text: 'A-1', again }] }))
-    const { text } = await run(merge as Verb, folder)
+    const { text } = await run(merge as Command, folder)
     const [, words = ''] = /again: npx zoospec (.*)/.exec(text) ?? []
     const printed = execFileSync('sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' })
     t.deepEqual(printed.split('\n').slice(0, 3), [
@@ -171,7 +172,7 @@ test('a report of an earlier run doesn’t stand in for a part that never ran', 
       'seeds',
     )
   const missing = async () =>
-    (JSON.parse((await run(merge as Verb, folder, '--json')).text) as MergedReport).missing
+    (JSON.parse((await run(merge as Command, folder, '--json')).text) as MergedReport).missing
   begin(1).end()
   begin(2)
   // Parts that are missing or unfinished can run again within a run.
@@ -180,7 +181,7 @@ test('a report of an earlier run doesn’t stand in for a part that never ran', 
   begin(2).end()
   t.deepEqual(await missing(), [1, 3])
   for (const number of [1, 3]) begin(number).end()
-  t.is((await run(merge as Verb, folder)).code, 0)
+  t.is((await run(merge as Command, folder)).code, 0)
 })
 
 test('only damaged reports of parts are in the way', async (t) => {
@@ -188,20 +189,20 @@ test('only damaged reports of parts are in the way', async (t) => {
   writeFileSync(join(folder, 'simulate-1-of-1.json'), partWith({}))
   writeFileSync(join(folder, 'merged.json'), '{"format": "zoospec-mer')
   writeFileSync(join(folder, 'simulation-7.json'), '{"seed"')
-  t.is((await run(merge as Verb, folder)).code, 0)
+  t.is((await run(merge as Command, folder)).code, 0)
   writeFileSync(join(folder, 'simulate-1-of-1.json'), '')
-  await t.throwsAsync(run(merge as Verb, folder), {
+  await t.throwsAsync(run(merge as Command, folder), {
     message: /simulate-1-of-1\.json is damaged: .*\. Copy it again, or run its part again/,
   })
 })
 
 test('folders without reports, and with damaged or mixed ones, are refused', async (t) => {
   const folder = temporaryFolder(t)
-  await t.throwsAsync(run(merge as Verb, folder), {
+  await t.throwsAsync(run(merge as Command, folder), {
     instanceOf: InputError,
     message: /has no reports of parts/,
   })
-  await t.throwsAsync(run(merge as Verb, join(folder, 'none')), { message: /is not a directory/ })
+  await t.throwsAsync(run(merge as Command, join(folder, 'none')), { message: /is not a directory/ })
   const report = (seeds: string, number: number) =>
     JSON.stringify({
       format: 'zoospec-part/1',
@@ -217,11 +218,11 @@ test('folders without reports, and with damaged or mixed ones, are refused', asy
     })
   writeFileSync(join(folder, 'a.json'), report('1', 1))
   writeFileSync(join(folder, 'b.json'), report('2', 2))
-  await t.throwsAsync(run(merge as Verb, folder), { message: /parts of different runs/ })
+  await t.throwsAsync(run(merge as Command, folder), { message: /parts of different runs/ })
   writeFileSync(join(folder, 'b.json'), report('1', 2).slice(0, 40))
-  await t.throwsAsync(run(merge as Verb, folder), { message: /b\.json is damaged/ })
+  await t.throwsAsync(run(merge as Command, folder), { message: /b\.json is damaged/ })
   writeFileSync(join(folder, 'b.json'), `\ufeff${report('1', 2)}`)
-  t.is((await run(merge as Verb, folder)).code, 0)
+  t.is((await run(merge as Command, folder)).code, 0)
   t.true(readdirSync(folder).includes('merged.json'))
   t.like(JSON.parse(readFileSync(join(folder, 'merged.json'), 'utf8')), { format: 'zoospec-merged/1' })
 })

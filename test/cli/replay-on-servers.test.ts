@@ -2,15 +2,15 @@
 // runner: computes
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
-import { replayWith } from '../../src/cli/replay/replay-verb.js'
+import { replayWith } from '../../src/cli/replay/replay-command.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
 import { temporaryFile } from '../support/folders.js'
-import { runVerb } from '../support/output.js'
+import { runCliCommand } from '../support/output.js'
 
 const file = 'docs/bugs/zookeeper-4785.txt'
 
-const run = (...args: string[]) => runVerb((output) => replayWith(engine, args, output))
+const run = (...args: string[]) => runCliCommand((output) => replayWith(engine, args, output))
 
 test('--json says how much of the scenario was followed, step by step, and what is broken', async (t) => {
   const { code, text } = await run(file, '--on-servers', '--json')

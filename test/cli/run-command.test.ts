@@ -1,4 +1,4 @@
-/** The first commands of a new user: the version, help for a verb, mistyped verbs. */
+/** The first commands of a new user: the version, help for a command, mistyped commands. */
 // runner: alone, large, needs site
 import { readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -6,12 +6,12 @@ import { join, resolve } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { explainFrom, readIndex, syntax as explainSyntax } from '../../src/cli/explain.js'
-import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
+import { exploreUntil } from '../../src/cli/explore/explore-command.js'
 import { runCommand } from '../../src/cli/run-command.js'
 import * as flag from '../../src/cli/arguments/flag.js'
 import { parseArguments } from '../../src/cli/arguments/syntax.js'
 import { UsageError } from '../../src/cli/usage.js'
-import { verbs } from '../../src/cli/verbs.js'
+import { commands } from '../../src/cli/commands.js'
 import { runNode } from '../support/cli.js'
 import { newFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
@@ -31,7 +31,7 @@ test('--version says the version', async (t) => {
 test('help, and help for a verb, of one word or two', async (t) => {
   t.regex(await said(), /^usage: zoospec </)
   t.is(await said('help'), await said('--help'))
-  for (const { name } of verbs)
+  for (const { name } of commands)
     t.is(await said('help', ...name.split(' ')), await said(...name.split(' '), '--help'), name)
 })
 

@@ -1,4 +1,4 @@
-/** One declaration gives a verb its typed values, its refusals and its help. */
+/** One declaration gives a command its typed values, its refusals and its help. */
 import test from 'ava'
 import * as flag from '../../src/cli/arguments/flag.js'
 import { defineSyntax, formatHelp, parseArguments } from '../../src/cli/arguments/syntax.js'

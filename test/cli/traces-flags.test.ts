@@ -1,7 +1,7 @@
 /** The flags of `zoospec traces` that choose which events its walks contain. */
 // runner: computes, large
 import test from 'ava'
-import { main as traces } from '../../src/cli/traces/traces-verb.js'
+import { main as traces } from '../../src/cli/traces/traces-command.js'
 import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/output.js'
 

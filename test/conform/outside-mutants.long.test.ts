@@ -4,7 +4,7 @@ import test from 'ava'
 import { outsideMutants } from '../../tools/mutants/list/outside.js'
 import { rotate } from '../support/skips.js'
 import { mutatedServer } from './mutated-server.js'
-import { conformPeer } from './peer/run-verb.js'
+import { conformPeer } from './peer/run-command.js'
 import { runConform } from './suite/run-conform.js'
 
 interface Report {

@@ -5,27 +5,27 @@ import { wholeHelpOf } from '../support/help.js'
 import { commandsFile, commandsPage } from '../../tools/generate/commands-page.js'
 import { generators, tasks } from '../../tools/tasks.js'
 
-const checkerVerbs = ['check', 'replay', 'diff', 'mutate']
+const checkerCommands = ['check', 'replay', 'diff', 'mutate']
 
-/** A page, its verbs, and the flags of other programs that it names. */
+/** A page, its commands, and the flags of other programs that it names. */
 const pages = [
-  { page: 'docs/check', verbs: checkerVerbs, others: [] },
-  { page: 'spec/variants/README', verbs: checkerVerbs, others: [] },
-  { page: 'docs/changing-the-protocol', verbs: [...checkerVerbs, 'conform peer'], others: ['--init', '--no'] },
-  { page: 'docs/more-changes', verbs: [...checkerVerbs, 'traces'], others: [] },
-  { page: 'docs/writing-a-server', verbs: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
-  { page: 'docs/testing-a-server', verbs: ['conform'], others: [] },
+  { page: 'docs/check', commands: checkerCommands, others: [] },
+  { page: 'spec/variants/README', commands: checkerCommands, others: [] },
+  { page: 'docs/changing-the-protocol', commands: [...checkerCommands, 'conform peer'], others: ['--init', '--no'] },
+  { page: 'docs/more-changes', commands: [...checkerCommands, 'traces'], others: [] },
+  { page: 'docs/writing-a-server', commands: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
+  { page: 'docs/testing-a-server', commands: ['conform'], others: [] },
   {
     page: 'docs/conform',
-    verbs: ['conform', 'conform peer', 'proxy', 'check'],
+    commands: ['conform', 'conform peer', 'proxy', 'check'],
     others: ['--port', '--config'],
   },
-  { page: 'docs/testing-a-client', verbs: ['conform client'], others: [] },
+  { page: 'docs/testing-a-client', commands: ['conform client'], others: [] },
 ]
 
-for (const { page, verbs, others } of pages)
+for (const { page, commands, others } of pages)
   test(`every flag that ${page}.md names exists`, async (t) => {
-    const helps = (await Promise.all(verbs.map(wholeHelpOf))).join('')
+    const helps = (await Promise.all(commands.map(wholeHelpOf))).join('')
     const text = readFileSync(`${page}.md`, 'utf8')
     const flags = new Set([...text.matchAll(/(?<=[`\s])--[a-z][a-z-]+/g)].map(([flag]) => flag))
     t.true(flags.size > 2)

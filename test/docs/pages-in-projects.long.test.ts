@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, normalize, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import test, { type ExecutionContext } from 'ava'
-import { verbs } from '../../src/cli/verbs.js'
+import { commands } from '../../src/cli/commands.js'
 import { helpOf } from '../support/help.js'
 import { type Manifest, npmPackage, PackedProject } from './packed-project.js'
 
@@ -28,10 +28,10 @@ test('every relative link of a packed page leads to a packed file', (t) => {
 })
 
 test('every file that a command on a packed page or in a help names is packed', async (t) => {
-  const help = await Promise.all(verbs.map(({ name }) => helpOf(name)))
+  const help = await Promise.all(commands.map(({ name }) => helpOf(name)))
   const texts = [...pages.map((page) => readFileSync(page, 'utf8')), ...help]
-  const commands = texts.flatMap((text) => text.match(/zoospec [a-z][^`\n]*/g) ?? [])
-  const named = commands.flatMap((command) => command.match(/\b(?:docs|spec)\/[\w./-]+\.\w+/g) ?? [])
+  const lines = texts.flatMap((text) => text.match(/zoospec [a-z][^`\n]*/g) ?? [])
+  const named = lines.flatMap((command) => command.match(/\b(?:docs|spec)\/[\w./-]+\.\w+/g) ?? [])
   t.true(named.length > 5)
   t.deepEqual(
     named.filter((path) => !packed.has(path) && !path.includes('/NAME.')),

@@ -1,7 +1,7 @@
 /** A data directory goes from Apache ZooKeeper to this server and back, with every znode, Stat and ACL as it was. */
 import test from 'ava'
-import { main as verifyLogs } from '../../src/cli/log/verify-verb.js'
-import { main as verifySnapshots } from '../../src/cli/snapshot/verify-verb.js'
+import { main as verifyLogs } from '../../src/cli/log/verify-command.js'
+import { main as verifySnapshots } from '../../src/cli/snapshot/verify-command.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { startServer } from '../../src/server/io/server.js'
 import { temporaryFolder } from '../support/folders.js'

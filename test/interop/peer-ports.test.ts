@@ -1,6 +1,6 @@
 /** `conform peer` on Apache ZooKeeper: it finds the known deviations, which the waivers list. */
 import test from 'ava'
-import { conformPeer } from '../conform/peer/run-verb.js'
+import { conformPeer } from '../conform/peer/run-command.js'
 import {
   apacheCommand,
   apacheRelease,

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { verbs } from '../../src/cli/verbs.js'
+import { commands } from '../../src/cli/commands.js'
 import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { assertAllowed, python, run, serverFor, zkCli } from './stock.js'
@@ -18,17 +18,17 @@ const blocks = (page: string, language: string): string[] =>
   [...page.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, 'gm'))].map((match) => match[1]!)
 
 test("the README's first screen has the two commands that start and test", (t) => {
-  const commands = ['npm ci && npm start', 'npm test', 'npx zoospec status', 'npx zoospec ensemble 3']
+  const shown = ['npm ci && npm start', 'npm test', 'npx zoospec status', 'npx zoospec ensemble 3']
   t.deepEqual(
     blocks(readme, 'sh'),
-    commands.map((command) => `${command}\n`),
+    shown.map((command) => `${command}\n`),
   )
   t.true(readme.indexOf('npm test') < readme.indexOf('\n## '))
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
   for (const name of ['start', 'test']) t.true(name in scripts)
   for (const [, verb] of `${readme}${running}`.matchAll(/npx zoospec ([a-z]+(?: check)?)/g))
     t.true(
-      verbs.some(({ name }) => name === verb),
+      commands.some(({ name }) => name === verb),
       `zoospec ${verb!}`,
     )
 })

@@ -1,9 +1,9 @@
 /** Runs `zoospec postmortem` in this process. */
-import { main as postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
+import { main as postmortemCommand } from '../../src/cli/postmortem/postmortem-command.js'
 import type { Report } from '../../src/postmortem/report.js'
-import { runVerb } from '../support/output.js'
+import { runCliCommand } from '../support/output.js'
 
-export const run = (...args: readonly string[]) => runVerb((output) => postmortemVerb(args, output))
+export const run = (...args: readonly string[]) => runCliCommand((output) => postmortemCommand(args, output))
 
 /** Its zxids are text. */
 export const reportOf = async (...args: readonly string[]): Promise<Report> =>

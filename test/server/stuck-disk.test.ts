@@ -1,7 +1,7 @@
 /** The probes of a standalone server whose fsync doesn't return. */
 // runner: large, alone
 import test from 'ava'
-import { main } from '../../src/cli/status/status-verb.js'
+import { main } from '../../src/cli/status/status-command.js'
 import { serverCommands } from '../../src/server/admin/server-commands.js'
 import type { ServedCommand } from '../../src/server/admin/command.js'
 import { ThreadedDisk } from '../../src/server/io/disk/threaded-disk.js'

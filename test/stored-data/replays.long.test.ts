@@ -2,7 +2,7 @@
 // runner: computes
 import { join } from 'node:path'
 import test from 'ava'
-import { replayWith } from '../../src/cli/replay/replay-verb.js'
+import { replayWith } from '../../src/cli/replay/replay-command.js'
 import { engine } from '../../src/check/io/engine.js'
 import { kept } from '../support/output.js'
 

@@ -1,4 +1,4 @@
-/** The help of a verb, as the command prints it. */
+/** The help of a command, as the command prints it. */
 import { runCommand } from '../../src/cli/run-command.js'
 
 export async function helpOf(verb: string): Promise<string> {

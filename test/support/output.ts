@@ -1,4 +1,4 @@
-/** Runs verbs in this process, and keeps what they print. */
+/** Runs commands in this process, and keeps what they print. */
 import { noPaint } from '../../src/base/text/colors.js'
 import type { Output } from '../../src/cli/terminal/output.js'
 
@@ -21,8 +21,8 @@ export function kept(): Output & Readonly<Record<'text' | 'said' | 'all', () => 
   }
 }
 
-/** The exit code of a verb, and what it printed. */
-export async function runVerb(
+/** The exit code of a command, and what it printed. */
+export async function runCliCommand(
   verb: (output: Output) => Promise<number>,
   stream: 'text' | 'all' = 'text',
 ): Promise<{ code: number; text: string }> {

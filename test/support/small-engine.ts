@@ -1,4 +1,4 @@
-/** A simple engine for tests of the verbs: it explores the lease model breadth first, in one thread. */
+/** A simple engine for tests of the commands: it explores the lease model breadth first, in one thread. */
 import type { CheckOptions, Engine } from '../../src/check/io/engine.js'
 import type { Counterexample, ModelRequest } from '../../src/check/model/counterexample.js'
 import type { Model } from '../../src/check/model/model.js'

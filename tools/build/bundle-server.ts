@@ -66,7 +66,7 @@ const { metafile } = await build({
 const loaded = new Set(Object.keys(metafile.inputs).map((file) => join(root, file)))
 const { outputFiles } = await build({
   ...common,
-  entryPoints: [join(built, 'cli/serve/serve-verb.js')],
+  entryPoints: [join(built, 'cli/serve/serve-command.js')],
   plugins: [outside((file) => loaded.has(file)), places],
   banner: {
     js: [

@@ -1,5 +1,5 @@
 /** Runs `zoospec conform client` on a library. */
-import { conformClientWith } from '../../src/cli/conform-client/conform-client-verb.js'
+import { conformClientWith } from '../../src/cli/conform-client/conform-client-command.js'
 import { noPaint } from '../../src/base/text/colors.js'
 import type { ClientReport } from './clients-page.js'
 import type { Library } from './libraries.js'

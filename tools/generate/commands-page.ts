@@ -1,6 +1,6 @@
 /** Formats `docs/commands.md` from the help of each command, so that the reference can't differ from the program. */
 import { runCommand } from '../../src/cli/run-command.js'
-import { verbs } from '../../src/cli/verbs.js'
+import { commands } from '../../src/cli/commands.js'
 
 export const commandsFile = 'docs/commands.md'
 
@@ -12,7 +12,7 @@ async function formatHelp(words: readonly string[]): Promise<string> {
 
 export async function commandsPage(): Promise<string> {
   const sections = await Promise.all(
-    verbs.map(async ({ name }) => `## zoospec ${name}\n\n${await formatHelp(name.split(' '))}`),
+    commands.map(async ({ name }) => `## zoospec ${name}\n\n${await formatHelp(name.split(' '))}`),
   )
   return `# Commands
 

@@ -18,7 +18,7 @@ export interface Flag<Value = unknown> {
   readonly combine?: (earlier: string, text: string, name: string) => string
   /** Whether it may name a file of the package, such as `docs/bugs/zookeeper-4643.txt`. */
   readonly isInput?: true
-  /** Whether the help's table leaves it to the verb's `moreHelp`. */
+  /** Whether the help's table leaves it to the command's `moreHelp`. */
   readonly isUnlisted?: true
   /** The title of the group of flags that begins with this one in the help. */
   readonly heading?: string

@@ -1,4 +1,4 @@
-/** Finds and checks a verb's input files before it starts. */
+/** Finds and checks a command's input files before it starts. */
 import { statSync, existsSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'

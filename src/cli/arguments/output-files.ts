@@ -1,5 +1,5 @@
 /**
- * A verb's output files. They are checked before it starts, so that a mistyped name doesn't cost a long run. If writing fails
+ * A command's output files. They are checked before it starts, so that a mistyped name doesn't cost a long run. If writing fails
  * later, the result is still printed.
  */
 import {

@@ -1,4 +1,4 @@
-/** The declaration of a verb's command line. The parser, the help and the completion all read it. */
+/** The declaration of a command's command line. The parser, the help and the completion all read it. */
 import { nearest } from '../../base/text/nearest-name.js'
 import { columnWidths, wrapWords } from '../../base/text/wrap-lines.js'
 import { UsageError } from '../usage.js'
@@ -16,7 +16,7 @@ export interface Syntax<Table = FlagTable, Name = string, Min = 0 | 1 | 2> {
   readonly positional?:
     | { readonly max: number; readonly min?: never }
     | { readonly max: number; readonly min: Min; readonly missing: string }
-  /** Advice for a plain argument that the verb doesn't take. */
+  /** Advice for a plain argument that the command doesn't take. */
   readonly adviseOn?: (argument: string) => string | undefined
   readonly flags: Table
   /** The end of the help, which depends on the arguments beside `--help`. */

@@ -1,5 +1,5 @@
 /**
- * Runs the model checker for `check-verb.ts`: each model within its bounds, then a variant at larger bounds. Results are printed
+ * Runs the model checker for `check-command.ts`: each model within its bounds, then a variant at larger bounds. Results are printed
  * in a fixed order.
  *
  * Bounds limit a model's size, such as its servers, writes and crashes. A variant is a change of the protocol. The "search" tries

@@ -24,7 +24,7 @@ import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
 import { readFindings } from './waivers-argument.js'
 
-/** Flags of all verbs that print a report. */
+/** Flags of all commands that print a report. */
 export const reportFlags = {
   waive: {
     ...flag.repeated(

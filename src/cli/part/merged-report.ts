@@ -5,7 +5,7 @@ import { type MergedReport, mergedFormat } from '../../base/shards/merge-parts.j
 import { decodeText } from '../../base/text/decode-text.js'
 import { requireFile } from '../arguments/input-file.js'
 
-/** Throws an {@link InputError} for another file. @param command the verb, and a flag that the earlier runs need to have */
+/** Throws an {@link InputError} for another file. @param command the command, and a flag that the earlier runs need to have */
 export function readMerged(file: string, ...[verb, flag]: readonly [string, string?]): MergedReport {
   requireFile(file, 'the report that zoospec merge has written')
   const text = decodeText(readFileSync(file))

@@ -1,18 +1,18 @@
 /** Loads `zoospec serve` from its single-file bundle, or from its modules if the bundle is stale. */
 import { statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { VerbModule } from '../verb.js'
+import type { CommandModule } from '../command.js'
 
 /** All modules in one file. */
 export const bundle = fileURLToPath(new URL('./serve.mjs', import.meta.url))
 /** The compiler rewrites this file at each change. Published packages lack it, so their bundle is always current. */
 const compiled = fileURLToPath(new URL('../../../.tsbuildinfo', import.meta.url))
 
-export async function loadServe(): Promise<VerbModule> {
+export async function loadServe(): Promise<CommandModule> {
   // Coverage is measured for each module, so a coverage run avoids the bundle.
   const isUsable = process.env['NODE_V8_COVERAGE'] === undefined && isCurrent(bundle)
-  const module = isUsable ? './serve.mjs' : './serve-verb.js'
-  return (await import(module)) as VerbModule
+  const module = isUsable ? './serve.mjs' : './serve-command.js'
+  return (await import(module)) as CommandModule
 }
 
 /** Whether the build has written a file since the modules were last compiled. */

@@ -3,7 +3,7 @@ import { allowExit } from './early-exit.js'
 
 /** The code of a process that SIGPIPE has ended. */
 const brokenPipe = 141
-/** Milliseconds in which a verb that has printed its result can still return its own exit code. */
+/** Milliseconds in which a command that has printed its result can still return its own exit code. */
 const grace = 1000
 
 export function exitWhenUnread(error: NodeJS.ErrnoException): void {
@@ -11,7 +11,7 @@ export function exitWhenUnread(error: NodeJS.ErrnoException): void {
   setTimeout(() => process.exit(process.exitCode ?? brokenPipe), grace).unref()
 }
 
-/** For a verb that only prints, a reader that has read enough is a success. */
+/** For a command that only prints, a reader that has read enough is a success. */
 export function succeedWhenUnread(): void {
   process.stdout.once('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') return

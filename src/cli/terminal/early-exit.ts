@@ -1,4 +1,4 @@
-/** A user's variant or model runs in this process. If it ends the process before the verb has a result, the exit code is 2. */
+/** A user's variant or model runs in this process. If it ends the process before the command has a result, the exit code is 2. */
 
 /** Node's code for a process whose top-level await never settles. */
 const unsettled = 13

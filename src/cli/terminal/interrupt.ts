@@ -1,4 +1,4 @@
-/** Ctrl-C: the first one asks a verb to stop and report its progress, the second ends the process. */
+/** Ctrl-C: the first one asks a command to stop and report its progress, the second ends the process. */
 import { once } from 'node:events'
 
 type Signal = 'SIGINT' | 'SIGTERM'

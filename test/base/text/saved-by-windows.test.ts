@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { openedNamed } from '../../../src/cli/explore/explore-verb.js'
+import { openedNamed } from '../../../src/cli/explore/explore-command.js'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { findRoot, readRules } from '../../../src/base/io/read-rules.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { checkWith } from '../../../src/cli/check/check-command.js'
 import { besideSpec } from '../../../src/check/io/beside-spec.js'
 import type { Engine } from '../../../src/check/io/engine.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'

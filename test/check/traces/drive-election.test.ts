@@ -6,7 +6,7 @@
 import test from 'ava'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { main as traces } from '../../../src/cli/traces/traces-verb.js'
+import { main as traces } from '../../../src/cli/traces/traces-command.js'
 import { Election } from '../../../src/core/election/election.js'
 import type { ElectionEffect, ElectionInput } from '../../../src/core/election/election-steps.js'
 import type { Vote } from '../../../src/core/election/vote.js'

@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import { UsageError } from '../../../src/cli/usage.js'
-import { main as traces } from '../../../src/cli/traces/traces-verb.js'
+import { main as traces } from '../../../src/cli/traces/traces-command.js'
 import { itfOf } from '../../../src/check/traces/itf-trace.js'
 import { traceOf } from '../../../src/check/traces/spec-trace.js'
 import { findStepKinds } from '../../../src/check/traces/step-kinds.js'

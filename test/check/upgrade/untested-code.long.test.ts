@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
-import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { checkWith } from '../../../src/cli/check/check-command.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
 

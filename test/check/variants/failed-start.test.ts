@@ -2,9 +2,9 @@
 // runner: large
 import test from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
-import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { checkWith } from '../../../src/cli/check/check-command.js'
 import { temporaryFile } from '../../support/folders.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 
 const variantWith = (action: string): string => `import { assign } from 'xstate'
 import { send } from 'zoospec/spec/broadcast/effects'
@@ -26,7 +26,7 @@ const mistakes = [
 for (const [model, action, reason] of mistakes)
   test(`a variant that breaks the start of the model ${model} gets a verdict: ${reason}`, async (t) => {
     const args = ['--variant', temporaryFile(t, 'x.mjs', variantWith(action)), '--model', model]
-    const { code, text } = await runVerb((output) =>
+    const { code, text } = await runCliCommand((output) =>
       checkWith(engine, args, output, new AbortController().signal),
     )
     t.is(code, 2)
@@ -41,7 +41,7 @@ test('a variant whose first context throws gets a verdict', async (t) => {
 const election = patch({ context() { throw new Error('on purpose') } })
 export const variant = { id: 'x', title: 'x', forbidden: [], bounds: {}, machines: { election } }`
   const args = ['--variant', temporaryFile(t, 'x.mjs', variant), '--model', 'election']
-  const { code, text } = await runVerb((output) =>
+  const { code, text } = await runCliCommand((output) =>
     checkWith(engine, args, output, new AbortController().signal),
   )
   t.is(code, 2)

@@ -13,7 +13,7 @@ import {
 } from '../../../src/server/trace/trace-codec.js'
 import { isSame } from '../../../src/compare/traces/compare-outputs.js'
 import { rules } from '../../../src/base/io/read-rules.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 
 const noPassword = new Uint8Array(16)
 const start = { type: 'start', settings: defaultSettings, zxid: 0n, sessions: [] }
@@ -26,7 +26,7 @@ function lines(...inputs: readonly { readonly type: string; readonly [key: strin
 }
 
 const check = (trace: readonly string[], json = false) =>
-  runVerb(({ write }) => traceCheckWith(service, trace, { json, write }))
+  runCliCommand(({ write }) => traceCheckWith(service, trace, { json, write }))
 
 test('an event can be written and read back', (t) => {
   const value = fc.record({

@@ -7,7 +7,7 @@ import { encodeEvent } from '../../../src/server/trace/trace-codec.js'
 import type { TraceLine } from '../../../src/server/trace/trace-event.js'
 import { applyFault } from '../../../src/simulate/ensemble/apply-fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 
 /** The events of three servers, of which one follower is cut off, and then the leader. With this seed they include those of clients. */
 async function record(): Promise<readonly TraceLine[]> {
@@ -26,7 +26,7 @@ async function record(): Promise<readonly TraceLine[]> {
 const recorded = record()
 const check = async (events: readonly TraceLine[]) =>
   (
-    await runVerb(({ write }) =>
+    await runCliCommand(({ write }) =>
       traceCheckWith(
         service,
         events.map((each) => encodeEvent(each)),

@@ -1,7 +1,7 @@
 /** `conform client` tells what is wrong with an adapter, and ends it. */
 import test from 'ava'
-import { launches } from '../peer/run-verb.js'
-import { conformClient } from './run-verb.js'
+import { launches } from '../peer/run-command.js'
+import { conformClient } from './run-command.js'
 import { onPosix } from '../../support/skips.js'
 
 onPosix(test)('an adapter that ends is reported with what it printed', async (t) => {

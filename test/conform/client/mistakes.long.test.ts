@@ -4,7 +4,7 @@ import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'
 import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { runClientSuite, withFindings } from '../../../src/conform/client/run-client-suite.js'
-import { launches } from '../peer/run-verb.js'
+import { launches } from '../peer/run-command.js'
 import { sampleOf } from '../../support/runs.js'
 import { rotate } from '../../support/skips.js'
 

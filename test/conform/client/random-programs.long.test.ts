@@ -6,7 +6,7 @@ import { type Fault, faults, type Step } from '../../../src/conform/client/rando
 import { defaultPrograms, runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
 import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { withFindings } from '../../../src/conform/client/run-client-suite.js'
-import { launches } from '../peer/run-verb.js'
+import { launches } from '../peer/run-command.js'
 import { rotate } from '../../support/skips.js'
 
 const correct = `'${process.execPath}' adapters/zoospec-client.mjs {servers}`

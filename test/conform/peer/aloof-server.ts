@@ -1,5 +1,5 @@
 /** A faulty server that closes the election connections of smaller sids, and doesn't connect back. */
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 import { ElectionConnections } from '../../../src/core/election/election-connections.js'
 import type { Link } from '../../../src/base/platform/peer-network.js'
 

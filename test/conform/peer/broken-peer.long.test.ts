@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { conformPeer, launches } from './run-verb.js'
+import { conformPeer, launches } from './run-command.js'
 import { rotate } from '../../support/skips.js'
 
 const forgetful = `${launches('test/conform/peer/forgetful-server.js')} {config}`

@@ -1,7 +1,7 @@
 /** A faulty server whose process ends when it should truncate its log, or when it should write its epoch as a leader. */
 import { LeaderRole } from '../../../src/core/broadcast/leader-role.js'
 import { LearnerRole } from '../../../src/core/broadcast/learner-role.js'
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 
 const [moment, ...args] = process.argv.slice(2)
 

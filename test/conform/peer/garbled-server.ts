@@ -1,6 +1,6 @@
 /** A faulty server that writes a field of its notifications or packets wrongly. The first argument names the mistake. */
 import { Socket } from 'node:net'
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 import { PacketType } from '../../../src/core/wire/peer/quorum-packet.js'
 
 const [mistake = '', ...args] = process.argv.slice(2)

@@ -1,5 +1,5 @@
 /** A faulty server that writes the epoch of NEWLEADER to disk 0.3 s before the transactions. */
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 import { LearnerService } from '../../../src/server/ensemble/learner-service.js'
 import type { RoleParts } from '../../../src/server/ensemble/role.js'
 

@@ -1,6 +1,6 @@
 /** `conform peer --level`: each case belongs to one step of a member on its way. */
 import test from 'ava'
-import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
+import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-command.js'
 import { allPeerCases, casesOfLevel, peerLevels } from '../../../src/conform/peer/cases/index.js'
 import { onPosix } from '../../support/skips.js'
 

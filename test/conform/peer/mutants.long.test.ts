@@ -1,14 +1,14 @@
 /** `conform peer` finds the mistakes of mutants of zoospec's server, and names their rules. */
 // runner: alone
 import test from 'ava'
-import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
+import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-command.js'
 import { peerMutants } from '../../../tools/mutants/list/peers.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 import { rotate } from '../../support/skips.js'
 import { mutatedServer } from '../mutated-server.js'
 
 const conformPeer = (launch: string, ...flags: string[]) =>
-  runVerb((output) => conformPeerWith(['--launch', launch, ...flags], output), 'all')
+  runCliCommand((output) => conformPeerWith(['--launch', launch, ...flags], output), 'all')
 
 for (const [declare, mutant] of rotate(test.serial, peerMutants, 4))
   declare(`a case finds ${mutant.id} as a violation of ${mutant.rules[0]}`, async (t) => {

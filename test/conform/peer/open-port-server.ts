@@ -2,7 +2,7 @@
  * A correct server whose quorum port is always open. While it looks for a leader, it closes learners' connections (`closes`) or lets them
  * wait until it leads (`waits`); BROADCAST-65 allows both. While it follows, it closes them.
  */
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 import { Election } from '../../../src/core/election/election.js'
 import type { Link, LinkListener, PeerPort } from '../../../src/base/platform/peer-network.js'
 import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'

@@ -1,5 +1,5 @@
 /** A faulty follower that leaves its leader out of something. The first argument names the mistake. */
-import { main as serve } from '../../../src/cli/serve/serve-verb.js'
+import { main as serve } from '../../../src/cli/serve/serve-command.js'
 import { LeaderLink } from '../../../src/server/ensemble/leader-link.js'
 import { LearnerReplication } from '../../../src/server/replication/learner-replication.js'
 

@@ -6,7 +6,7 @@ import test from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { firstOfFreePorts } from '../../../src/base/io/free-ports.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { conformPeer, launches, zoospec } from './run-verb.js'
+import { conformPeer, launches, zoospec } from './run-command.js'
 import { rotate } from '../../support/skips.js'
 
 // All of them are run by the command without --only; these are a third, so that the tests stay short.

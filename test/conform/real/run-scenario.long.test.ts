@@ -2,7 +2,7 @@
 // runner: alone
 import test from 'ava'
 import { InputError } from '../../../src/check/model/input-error.js'
-import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
+import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-command.js'
 import { runScenario } from '../../../src/conform/real/io/run-scenario.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'

@@ -2,14 +2,14 @@
 // runner: alone
 import { join } from 'node:path'
 import test from 'ava'
-import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
-import { main as merge } from '../../../src/cli/merge/merge-verb.js'
+import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-command.js'
+import { main as merge } from '../../../src/cli/merge/merge-command.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
 import type { Mutant } from '../../../tools/mutants/mutant.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 import { mutatedServer } from '../mutated-server.js'
-import { conformPeer, zoospec } from '../peer/run-verb.js'
+import { conformPeer, zoospec } from '../peer/run-command.js'
 import { runConform, runConformUntil } from '../suite/run-conform.js'
 
 const truncIgnored = mutants.find(({ id }) => id === 'trunc-ignored')!
@@ -48,7 +48,7 @@ test.serial('shards and their merge fail for what the baseline lacks', async (t)
     const parts = join(temporaryFolder(t), 'parts')
     for (const shard of ['1/2', '2/2'])
       await conformPeer(server, ...only, '--baseline', baseline, '--shard', shard, '--report', parts)
-    return (await runVerb((output) => merge([parts], output))).code
+    return (await runCliCommand((output) => merge([parts], output))).code
   }
   t.deepEqual([await merged(server), await merged(zoospec)], [0, 1])
 })
@@ -70,7 +70,9 @@ test('--all has one report for its suites, which is their baseline too', async (
 
 test('the lines of --real --json are a baseline of --all', async (t) => {
   const scenario = ['--real', '3', '--scenario', 'docs/findings/two-trees.txt', '--json']
-  const { text } = await runVerb((output) => conformPeerWith(['--launch', zoospec, ...scenario], output))
+  const { text } = await runCliCommand((output) =>
+    conformPeerWith(['--launch', zoospec, ...scenario], output),
+  )
   const failed = text.replace('"broken":null', '"broken":{"rule":"BROADCAST-74","found":"two trees"}')
   const found = await runConform(...all('two-trees'), '--baseline', temporaryFile(t, 'baseline.json', failed))
   t.regex(found.text, /^since the baseline: .*1 more case passed[^]*: conformant\. 1 case passed/)

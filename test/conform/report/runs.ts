@@ -1,4 +1,4 @@
-/** Results of made-up cases, and their reports as the verbs print them. */
+/** Results of made-up cases, and their reports as the commands print them. */
 import type { ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
 import { syntax } from '../../../src/cli/conform/conform-arguments.js'

@@ -11,7 +11,7 @@ import { startServer } from '../../../src/server/io/embedded-server.js'
 import { eachFrame, framed } from '../../support/relay.js'
 import { listen } from '../../support/sockets.js'
 import { mutatedServer } from '../mutated-server.js'
-import { conformPeer } from '../peer/run-verb.js'
+import { conformPeer } from '../peer/run-command.js'
 import { baseline, isSkipped, passes, report } from '../report/runs.js'
 
 const limit = 5000

@@ -1,5 +1,5 @@
 /** Runs `zoospec conform` in this process, for tests. */
-import { conformWith } from '../../../src/cli/conform/conform-verb.js'
+import { conformWith } from '../../../src/cli/conform/conform-command.js'
 import { kept } from '../../support/output.js'
 
 /** The exit code and the report, or the error message if there is no report. */

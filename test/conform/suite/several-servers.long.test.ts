@@ -9,7 +9,7 @@ import { freePorts } from '../../../src/base/io/free-ports.js'
 import { LocalEnsemble } from '../../../src/cli/ensemble/local-ensemble.js'
 import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { launches } from '../peer/run-verb.js'
+import { launches } from '../peer/run-command.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
 

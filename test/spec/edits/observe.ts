@@ -9,13 +9,13 @@ import { engine } from '../../../src/check/io/engine.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { playElection } from '../../../src/check/scenario/run-election.js'
 import { runEnsembleScenario } from '../../../src/check/scenario/run-ensemble.js'
-import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { checkWith } from '../../../src/cli/check/check-command.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { VariantSpec } from '../../../src/conform/suite/oracle/variant-spec.js'
 import { draw } from '../../../src/diagram/draw.js'
 import { machines } from '../../../src/diagram/machines.js'
 import { runConform } from '../../conform/suite/run-conform.js'
-import { runVerb } from '../../support/output.js'
+import { runCliCommand } from '../../support/output.js'
 import { runScenario } from '../../support/scenario/run-scenario.js'
 import { SpecWorld } from '../../support/scenario/spec-world.js'
 import type { Edit } from './edits.js'
@@ -32,7 +32,7 @@ export async function observe(edit: Edit, server: string, variantFile?: string) 
   return {
     diagram: await draw({ ...registered, machine: varied(registered.machine, variant) }, 'mermaid'),
     answers: await answer(edit, variant),
-    check: await runVerb((output) => checkWith(engine, check, output, new AbortController().signal)),
+    check: await runCliCommand((output) => checkWith(engine, check, output, new AbortController().signal)),
     conform:
       edit.conform === undefined ? undefined : await runConform(server, '--only', edit.conform, ...flags),
   }

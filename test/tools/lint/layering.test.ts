@@ -137,7 +137,7 @@ const allowed: readonly (readonly [file: string, text: string])[] = [
   ['src/server/io/server.ts', 'export const now = () => Date.now()\n'],
   ['src/compare/traces/service-validator.ts', use('../../../spec/service/abstract-service.js')],
   ['src/diagram/machines.ts', use('../../../spec/service/service-machine.js')],
-  ['src/cli/serve/serve-verb.ts', use('../../server/io/server.js')],
+  ['src/cli/serve/serve-command.ts', use('../../server/io/server.js')],
   ['src/check/systems/systems-table.ts', use('../../../spec/ensemble/ensemble-network.js')],
   ['src/conform/suite/io/read-cases.ts', use('node:fs')],
   ['src/check/io/exploration.ts', use('node:fs')],

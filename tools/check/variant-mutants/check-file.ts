@@ -3,7 +3,7 @@ import { noPaint } from '../../../src/base/text/colors.js'
 import { engine, type Engine } from '../../../src/check/io/engine.js'
 import { check } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
-import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { checkWith } from '../../../src/cli/check/check-command.js'
 import type { Output } from '../../../src/cli/terminal/output.js'
 
 /** By the command's exit code. */

@@ -11,7 +11,7 @@ import {
 import { join } from 'node:path'
 import test from 'ava'
 import { silent } from '../../../../src/base/platform/logger.js'
-import { main as restore } from '../../../../src/cli/backup/restore-verb.js'
+import { main as restore } from '../../../../src/cli/backup/restore-command.js'
 import { backUpStopped, restoreStopped } from '../../../../src/server/io/disk/stopped-data.js'
 import { fill, pathsOf, start } from '../../../support/data-directory.js'
 import { temporaryFolder } from '../../../support/folders.js'

@@ -3,15 +3,15 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
+import { main as simulate } from '../../src/cli/simulate/simulate-command.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
-import { runVerb } from '../support/output.js'
+import { runCliCommand } from '../support/output.js'
 
-/** What a run of the verb prints, and its exit code. */
-const run = (...args: readonly string[]) => runVerb((output) => simulate(args, output))
+/** What a run of the command prints, and its exit code. */
+const run = (...args: readonly string[]) => runCliCommand((output) => simulate(args, output))
 
 test('seeds are run one after the other, and added up', async (t) => {
   const { text, code } = await run('--seed', '5', '--seeds', '2', '--minutes', '1')

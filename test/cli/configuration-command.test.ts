@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { main as configuration } from '../../src/cli/configuration/configuration-verb.js'
+import { main as configuration } from '../../src/cli/configuration/configuration-command.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { serverSettings } from '../../src/cli/serve/server-settings.js'

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
+import { exploreUntil } from '../../src/cli/explore/explore-command.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 
 /** The address that is printed, while the site is served. */
