@@ -187,6 +187,6 @@ export const generators: Readonly<Record<string, Task>> = {
   picture: {
     about: "the README's animation and the site's preview, from a browser",
     needs: ['site'],
-    command: tool('generate/record-film'),
+    command: tool('generate/record-animation'),
   },
 }

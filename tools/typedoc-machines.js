@@ -4,7 +4,7 @@ import { Comment, IntrinsicType, ReflectionKind } from 'typedoc'
 import { allStates, allTransitions, chartOf } from '../dist/src/diagram/chart.js'
 import { diagramName } from '../dist/src/diagram/draw.js'
 import { machines } from '../dist/src/diagram/machines.js'
-import { posterFileOf } from '../dist/src/diagram/poster/posters.js'
+import { fullDiagramFileOf } from '../dist/src/diagram/full/full-diagrams.js'
 import { escapeMarkup } from '../dist/src/base/text/escape-markup.js'
 import { legibleWidth } from '../dist/src/site/inline-diagram.js'
 import { runnables } from '../dist/src/site/run/runnables.js'
@@ -89,10 +89,12 @@ function commentBefore(node) {
 
 function diagram(registered) {
   const { id } = registered.machine
-  const file = posterFileOf(id) ?? `${diagramName(registered)}.svg`
+  const file = fullDiagramFileOf(id) ?? `${diagramName(registered)}.svg`
   const address = `${site}/docs/diagrams/${file}`
-  const poster = file.replaceAll(/^poster-|\.svg$/g, '')
-  const run = runnables.has(poster) ? `[Run this diagram](${site}/run.html#poster=${poster})\n\n` : ''
+  const fullDiagram = file.replaceAll(/^poster-|\.svg$/g, '')
+  const run = runnables.has(fullDiagram)
+    ? `[Run this diagram](${site}/run.html#poster=${fullDiagram})\n\n`
+    : ''
   const width = legibleWidth(readFileSync(new URL(`../docs/diagrams/${file}`, import.meta.url), 'utf8'))
   const image = `<img src="${address}" alt="The states and transitions of ${id}" style="min-width: ${width}px">`
   return `## Diagram\n\n${run}<div class="machine"><a href="${address}">${image}</a></div>`

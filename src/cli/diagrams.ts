@@ -3,9 +3,9 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { findRoot } from '../base/io/read-rules.js'
 import { draw, diagramName, formats } from '../diagram/draw.js'
-import { drawChanged, drawChangedPoster } from '../diagram/io/kept-drawings.js'
+import { drawChanged, drawChangedFullDiagram } from '../diagram/io/kept-drawings.js'
 import { machines } from '../diagram/machines.js'
-import { posterSources } from '../diagram/poster/posters.js'
+import { fullDiagramSources } from '../diagram/full/full-diagrams.js'
 import * as flag from './arguments/flag.js'
 import { defineSyntax, parseArguments } from './arguments/syntax.js'
 import { unexpected } from './usage.js'
@@ -35,10 +35,10 @@ export const syntax = defineSyntax({
 export async function main(args: readonly string[]): Promise<number> {
   const { out, format, only } = parseArguments(syntax, args).flags
   const chosen = machines.filter((machine) => only === undefined || diagramName(machine) === only)
-  const allPosters = format === 'svg' ? posterSources() : []
-  const posters = allPosters.filter(({ name }) => only === undefined || name === `${only}.svg`)
-  if (chosen.length + posters.length === 0) {
-    const names = [...machines.map(diagramName), ...allPosters.map(({ name }) => basename(name, '.svg'))]
+  const allFullDiagrams = format === 'svg' ? fullDiagramSources() : []
+  const fullDiagrams = allFullDiagrams.filter(({ name }) => only === undefined || name === `${only}.svg`)
+  if (chosen.length + fullDiagrams.length === 0) {
+    const names = [...machines.map(diagramName), ...allFullDiagrams.map(({ name }) => basename(name, '.svg'))]
     unexpected('--only', only!, `one of ${names.join(', ')}`)
   }
   await mkdir(out, { recursive: true })
@@ -52,7 +52,8 @@ export async function main(args: readonly string[]): Promise<number> {
       count++
     }
   }
-  for (const poster of posters) await writeFile(join(out, poster.name), await drawChangedPoster(poster, kept))
-  process.stdout.write(`${count + posters.length} files in ${out}\n`)
+  for (const fullDiagram of fullDiagrams)
+    await writeFile(join(out, fullDiagram.name), await drawChangedFullDiagram(fullDiagram, kept))
+  process.stdout.write(`${count + fullDiagrams.length} files in ${out}\n`)
   return 0
 }

@@ -12,7 +12,7 @@ export interface ChartState {
   /** Dotted path below the machine; empty for the machine itself. */
   readonly path: string
   readonly name: string
-  /** What it means to be in the state, in plain words; for the machine itself, the title of its poster. */
+  /** What it means to be in the state, in plain words; for the machine itself, the title of its full diagram. */
   readonly description?: string | undefined
   readonly kind: 'atomic' | 'compound' | 'parallel' | 'final' | 'history'
   /** Path of the initial state. */
@@ -39,12 +39,12 @@ export interface ChartTransition {
   readonly clauses?: readonly string[]
   /** For a transition without a rule, such as one that only dispatches a request: the rule by which its target ends. */
   readonly nextRule?: string | undefined
-  /** Its phrase on a poster. */
+  /** Its phrase on a full diagram. */
   readonly description?: string | undefined
   /** Its label on an overview, which shows only the transitions that have one. */
   readonly brief?: string | undefined
   readonly way?: Way | undefined
-  /** What its event carries, if that is a packet on a poster. */
+  /** What its event carries, if that is a packet on a full diagram. */
   readonly carries?: string | undefined
 }
 

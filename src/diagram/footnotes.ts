@@ -8,7 +8,7 @@ const margin = 14
 const gap = 5
 const style = '.dagger{font-size:12px;font-weight:700;fill:#7c4a03}.footnote{font-size:12px;fill:#4b5863}'
 
-/** A poster's phrase, up to the end of its last line. */
+/** A full diagram's phrase, up to the end of its last line. */
 const phrase = /<g data-takes="[^"]*" data-cites="([^"]+)">.*?(?=<\/text><\/g>)/g
 const writtenIds = /(?<=<(?:tspan|text) class="rule"[^>]*>)[^<]+/g
 

@@ -1,4 +1,4 @@
-/** The level of detail that `layout.ts` draws. The `reference` level shows events, guards and actions; a simplified "poster" has plain phrases. */
+/** The level of detail that `layout.ts` draws. The `reference` level shows events, guards and actions; a full diagram has plain phrases. */
 import { allStates, type ChartState } from './chart.js'
 import { stateLines, transitionLines, type Widths } from './label.js'
 import type { Line } from './text-width.js'

@@ -7,15 +7,15 @@ import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spe
 import {
   drawingsOf,
   fold,
-  foldPoster,
+  foldFullDiagram,
   machineFiles,
-  postersOf,
+  fullDiagramsOf,
   savableDrawing,
   specMachinesOf,
   titleOf,
   withOverviews,
 } from './drawn-machines.js'
-import { chapters } from './film/chapters/index.js'
+import { chapters } from './animation/chapters/index.js'
 import { homePage } from './home-page.js'
 import { legibleWidth } from './inline-diagram.js'
 import { outlineOf } from './outline.js'
@@ -56,8 +56,11 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   for (const name of simplest.values()) links.files.add(`docs/diagrams/${name}`)
   for (const page of sitePages) site.set(page.name, specPage(page, sources, index, links, simplest))
   const { address } = sources
-  const poster = figure(overviewFile('composition'), sources, links)
-  site.set('index.html', pageFrame(homePage(index, abstracts(sources), drawnIn(sources), poster), address))
+  const fullDiagram = figure(overviewFile('composition'), sources, links)
+  site.set(
+    'index.html',
+    pageFrame(homePage(index, abstracts(sources), drawnIn(sources), fullDiagram), address),
+  )
   site.set('api/index.html', withoutApi)
   for (const [name, text] of machineFiles()) site.set(name, text)
   for (const name of sources.diagrams.filter((each) => each.endsWith('.md')))
@@ -110,7 +113,7 @@ ${explorerTabs.map(({ name, title }) => `<a href="${tabAddress(name)}">${title}<
 
 const sourceMain = '<h1 id="file">Source</h1>\n<div id="source" aria-live="polite"></div>\n'
 
-/** The names of the posters. */
+/** The names of the full diagrams. */
 const drawnIn = ({ diagrams }: Pick<SiteSources, 'diagrams'>): readonly string[] =>
   diagrams.flatMap((name) => /^poster-(.*)\.svg$/.exec(name)?.[1] ?? [])
 
@@ -147,16 +150,16 @@ function specPage(
   }
   const markdown = sources.read(source)
   const scenarios = subsystem === undefined ? '' : scenarioSection(subsystem, index, sources)
-  // A picture right after the first paragraph opens the page, and the posters then stay where the text has them.
+  // A picture right after the first paragraph opens the page, and the full diagrams then stay where the text has them.
   const hasOwnPicture = /^!\[.*\/pictures\//.test(markdown.split('\n\n')[2] ?? '')
-  const posters =
+  const fullDiagrams =
     subsystem === undefined || hasOwnPicture
       ? []
-      : withOverviews(postersOf(subsystem, sources.diagrams), sources.diagrams)
+      : withOverviews(fullDiagramsOf(subsystem, sources.diagrams), sources.diagrams)
   const aside = subsystem === undefined ? undefined : machineFigures(subsystem, sources, links)
-  // The posters follow the first paragraph, so the text doesn't repeat them.
+  // The full diagrams follow the first paragraph, so the text doesn't repeat them.
   const text = markdown.replaceAll(/^!\[.*\]\(.*\/(.*)\)$/gm, (picture, file: string) =>
-    posters.includes(file) ? '' : picture,
+    fullDiagrams.includes(file) ? '' : picture,
   )
   const rendered = renderMarkdown(text, rendering)
   const html =
@@ -168,7 +171,7 @@ function specPage(
   const main =
     aside === undefined
       ? opening + html.slice(end)
-      : `<div class="opening">${opening}${posterFigures(posters, sources, links)}</div>\n<div class="text">${html.slice(end)}</div>`
+      : `<div class="opening">${opening}${fullDiagramFigures(fullDiagrams, sources, links)}</div>\n<div class="text">${html.slice(end)}</div>`
   return pageFrame({ title, name, about: firstSentences(markdown), main, aside, outline }, sources.address)
 }
 
@@ -185,7 +188,7 @@ function firstSentences(markdown: string): string {
   )
 }
 
-/** Interactive pages and the chapters of the film, by their titles. */
+/** Interactive pages and the chapters of the animation, by their titles. */
 const played = new Map([
   ...chapters.map(({ id, title }): [string, string] => [title, `index.html#chapter=${id}`]),
   ...programLinks.map(({ address, title }): [string, string] => [title, address]),
@@ -218,11 +221,11 @@ function figure(file: string, { read }: SiteSources, links: SiteLinks, title?: s
 }
 
 /** Shows the first picture, and folds the others so that the rules begin soon. */
-const posterFigures = (files: readonly string[], sources: SiteSources, links: SiteLinks): string =>
+const fullDiagramFigures = (files: readonly string[], sources: SiteSources, links: SiteLinks): string =>
   files
     .map((file, at) => {
       const html = `<div class="drawings">${figure(file, sources, links)}</div>`
-      return at === 0 ? html : foldPoster(titleOf(sources.read(`docs/diagrams/${file}`)), html)
+      return at === 0 ? html : foldFullDiagram(titleOf(sources.read(`docs/diagrams/${file}`)), html)
     })
     .join('\n')
 

@@ -5,7 +5,7 @@ import { mainSubsystems } from './drawn-machines.js'
 import type { PageContent } from './page-frame.js'
 import { programPages, sitePages } from './site-pages.js'
 
-/** The ways in, each for a kind of reader. The second one starts the film on the page itself. */
+/** The ways in, each for a kind of reader. The second one starts the animation on the page itself. */
 const doors: readonly (readonly [who: string, address: string])[] = [
   ['Start with the concepts', 'concepts.html'],
   ['Explain it to me', '#chapter=election'],
@@ -47,12 +47,12 @@ const uses: readonly Card[] = [
 const cards = (all: readonly Card[]): string =>
   `<div class="cards">${all.map(([title, address, about]) => `<a href="${address}"><b>${escapeMarkup(title)}</b> ${escapeMarkup(about)}</a>`).join('\n')}</div>`
 
-/** @param abstracts a description of each page of rules @param diagrams the machines with drawings @param poster the server's, as HTML */
+/** @param abstracts a description of each page of rules @param diagrams the machines with drawings @param full diagram the server's, as HTML */
 export function homePage(
   { rules }: SpecIndex,
   abstracts: ReadonlyMap<string, string>,
   diagrams: readonly string[],
-  poster: string,
+  fullDiagram: string,
 ): PageContent {
   const machines = mainSubsystems.map((subsystem): Card => {
     const { name, title } = sitePages.find((page) => page.subsystem === subsystem)!
@@ -81,7 +81,7 @@ ${cards(uses)}
 <h2 id="diagrams">Five state machines</h2>
 <p>A server consists of five state machines around <a href="tree.html">the tree</a>. Each has a page with its diagrams and rules, and <a href="diagrams.html">Diagrams</a> shows them together.</p>
 ${cards(machines)}
-<div class="drawings">${poster}</div>
+<div class="drawings">${fullDiagram}</div>
 <h2 id="try-it">Try it</h2>
 ${cards(programPages.map(({ name, title, about }) => [title, `${name}.html`, about]))}
 `,

@@ -8,7 +8,7 @@ import { issueAddress, issuePattern } from '../base/rules/apache-issues.js'
 export interface Rendering {
   /** The notes below a rule's text. */
   belowRule(id: string): string
-  /** The address of an interactive page or a film by its title; undefined if there is none. */
+  /** The address of an interactive page or an animation by its title; undefined if there is none. */
   programCalled(title: string): string | undefined
   /** The page and anchor of a rule; undefined if there is no such rule. */
   linkOf(id: string): string | undefined

@@ -1,4 +1,4 @@
-/** Builds the links that open the spec's scenario files as an animation ("film") or a sequence diagram ("message flow"), for `build-site.ts`. */
+/** Builds the links that open the spec's scenario files as an animation or a sequence diagram ("message flow"), for `build-site.ts`. */
 import { escapeMarkup } from '../base/text/escape-markup.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 
@@ -14,14 +14,14 @@ export function scenarioSource(file: string): string | undefined {
   return name === undefined ? undefined : `source.html#spec/${subsystem}/scenarios/${name}`
 }
 
-/** The address of a scenario's film. */
-export const scenarioFilm = (path: string): string => `index.html#file=${openedName(path)}`
+/** The address of a scenario's animation. */
+export const scenarioAnimation = (path: string): string => `index.html#file=${openedName(path)}`
 
 /** Two links, or nothing for other files. */
 export function scenarioLinks(path: string): string {
   if (!isPlayed(path)) return ''
   const file = openedName(path)
-  return `<a class="plays" href="${scenarioFilm(path)}">animation</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
+  return `<a class="plays" href="${scenarioAnimation(path)}">animation</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
 }
 
 interface Sources {

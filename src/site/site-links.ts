@@ -1,6 +1,6 @@
 /** Maps the links of a page to the site: to another page, to a file's source, or to an external address. */
 import { posix } from 'node:path'
-import { scenarioFilm } from './scenario-links.js'
+import { scenarioAnimation } from './scenario-links.js'
 import { sitePages } from './site-pages.js'
 
 const pageOf = new Map(sitePages.map(({ source, name }) => [source, name]))
@@ -38,15 +38,15 @@ export function siteLink(href: string, from: string, links: SiteLinks): string |
   if (folder === 'diagrams') return `machines/${drawn}.mmd`
   if (folder === 'machines' && drawn === 'README') return 'diagrams.html'
   if (folder === 'machines') return `diagrams.html#${drawn}`
-  // Files with steps open as a film, or in the explorer at a step.
+  // Files with steps open as an animation, or in the explorer at a step.
   if (isWalked(file)) {
     const name = posix.basename(file)
     return anchor === undefined ? `index.html#file=${name}` : `explorer.html#file=${name}&${anchor}`
   }
-  // A rule's id after a poster names an arrow, which the rule's page shows.
+  // A rule's id after a full diagram names an arrow, which the rule's page shows.
   if (isPicture(file) && /^#[A-Z]+-\d/.test(hash))
     return `${anchor!.split('-')[0]!.toLowerCase()}.html?drawing${hash}`
-  if (anchor === 'film') return scenarioFilm(file)
+  if (anchor === 'film') return scenarioAnimation(file)
   links.files.add(file)
   return isPicture(file) ? file : sourceLink(file)
 }

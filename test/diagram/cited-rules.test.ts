@@ -9,8 +9,8 @@ import { allTransitions, chartOf } from '../../src/diagram/chart.js'
 import { citedIn } from '../../src/diagram/cited-clauses.js'
 import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { machines } from '../../src/diagram/machines.js'
-import { transitionId } from '../../src/diagram/poster/poster-marks.js'
-import { posterSources } from '../../src/diagram/poster/posters.js'
+import { transitionId } from '../../src/diagram/full/diagram-marks.js'
+import { fullDiagramSources } from '../../src/diagram/full/full-diagrams.js'
 import { escapeMarkup } from '../../src/base/text/escape-markup.js'
 import { findSimplestDrawings } from '../../src/site/simplest-drawings.js'
 
@@ -36,7 +36,7 @@ test('each arrow, phrase and packet of the spec’s drawings cites a rule that e
 })
 
 test('no poster has two arrows between the same states in the same words', (t) => {
-  for (const { name, charts } of posterSources().filter((each) => each.name.startsWith('poster-'))) {
+  for (const { name, charts } of fullDiagramSources().filter((each) => each.name.startsWith('poster-'))) {
     const phrases = [...read(name).matchAll(/data-takes="([^"]*)"/g)].map(([, ids]) => ids!.split(','))
     const steps = charts.flatMap((chart) =>
       allTransitions(chart).map((each) => ({

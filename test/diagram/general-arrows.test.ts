@@ -1,21 +1,24 @@
-/** An arrow from "any state" or from a frame holds in each state that it covers, or the poster shows the exception. */
+/** An arrow from "any state" or from a frame holds in each state that it covers, or the full diagram shows the exception. */
 // runner: computes
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { type AnyStateNode, createMachine } from 'xstate'
 import { chartOf } from '../../src/diagram/chart.js'
-import { machinePoster } from '../../src/diagram/poster/machine-poster.js'
-import { inWords } from '../../src/diagram/poster/phrases.js'
-import { transitionId } from '../../src/diagram/poster/poster-marks.js'
-import { machineCalled, posterFileOf, posters } from '../../src/diagram/poster/posters.js'
+import { machineDiagram } from '../../src/diagram/full/machine-diagram.js'
+import { inWords } from '../../src/diagram/full/phrases.js'
+import { transitionId } from '../../src/diagram/full/diagram-marks.js'
+import { machineCalled, fullDiagramFileOf, fullDiagrams } from '../../src/diagram/full/full-diagrams.js'
 
 const substatesOf = (node: AnyStateNode): AnyStateNode[] =>
   Object.values<AnyStateNode>(node.states).flatMap((each) => [each, ...substatesOf(each)])
 
-/** Compares a committed poster with xstate's own nodes, and lists the exceptions that it hides. */
+/** Compares a committed full diagram with xstate's own nodes, and lists the exceptions that it hides. */
 function* findHidden(id: string): Generator<string> {
-  const svg = readFileSync(join(import.meta.dirname, '../../../docs/diagrams', posterFileOf(id)!), 'utf8')
+  const svg = readFileSync(
+    join(import.meta.dirname, '../../../docs/diagrams', fullDiagramFileOf(id)!),
+    'utf8',
+  )
   const shown = new Set([...svg.matchAll(/data-takes="([^"]*)"/g)].flatMap(([, ids]) => ids!.split(',')))
   const notes = [...svg.matchAll(/>any state<\/text>(?:<text[^>]*>[^<]*<\/text>)*/g)].join()
   const idsOf = (node: AnyStateNode, event: string) =>
@@ -45,7 +48,7 @@ function* findHidden(id: string): Generator<string> {
 
 test('each general arrow of each poster is true in each state that it covers', (t) => {
   t.deepEqual(
-    [...Object.keys(posters), 'leader', 'follower'].flatMap((id) => [...findHidden(id)]),
+    [...Object.keys(fullDiagrams), 'leader', 'follower'].flatMap((id) => [...findHidden(id)]),
     [],
   )
 })
@@ -56,7 +59,7 @@ test('an exception to a general arrow is refused without a phrase', async (t) =>
     on: { GO: { target: '.b', description: 'it goes' } },
     states: { a: { on: { GO: {} } }, b: {} },
   })
-  await t.throwsAsync(machinePoster(chartOf(machine), { colour: 'client' }), {
+  await t.throwsAsync(machineDiagram(chartOf(machine), { colour: 'client' }), {
     message: /a on GO.*description/,
   })
 })

@@ -5,7 +5,12 @@ import { join } from 'node:path'
 import test from 'ava'
 import { createMachine } from 'xstate'
 import { chartOf } from '../../src/diagram/chart.js'
-import { drawChanged, drawChangedPoster, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
+import {
+  drawChanged,
+  drawChangedFullDiagram,
+  indexName,
+  keptIndex,
+} from '../../src/diagram/io/kept-drawings.js'
 import { machines } from '../../src/diagram/machines.js'
 import { temporaryFolder } from '../support/folders.js'
 
@@ -25,13 +30,13 @@ test('a machine is laid out again only if it has changed', async (t) => {
 
 test('a poster is drawn again only if its machine has changed', async (t) => {
   const folder = temporaryFolder(t)
-  const poster = (event: string) => ({
+  const fullDiagram = (event: string) => ({
     name: 'lamp.svg',
     charts: [chartOf(lamp(event).machine)],
     draw: () => 'new',
   })
   writeFileSync(join(folder, 'lamp.svg'), 'kept')
-  writeFileSync(join(folder, indexName), keptIndex(new Map(), [poster('PRESS')]))
-  t.is(await drawChangedPoster(poster('PRESS'), folder), 'kept')
-  t.is(await drawChangedPoster(poster('PULL'), folder), 'new')
+  writeFileSync(join(folder, indexName), keptIndex(new Map(), [fullDiagram('PRESS')]))
+  t.is(await drawChangedFullDiagram(fullDiagram('PRESS'), folder), 'kept')
+  t.is(await drawChangedFullDiagram(fullDiagram('PULL'), folder), 'new')
 })

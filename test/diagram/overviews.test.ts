@@ -5,7 +5,7 @@ import { createMachine } from 'xstate'
 import { chartOf } from '../../src/diagram/chart.js'
 import { overviewSvg } from '../../src/diagram/overview/overview-svg.js'
 import type { Lane } from '../../src/diagram/overview/overview.js'
-import { posterSources } from '../../src/diagram/poster/posters.js'
+import { fullDiagramSources } from '../../src/diagram/full/full-diagrams.js'
 
 const box = (x: number) => ({ wide: [x, 0, 100, 40], narrow: [x, 0, 100, 40] }) as const
 const lane: Lane = {
@@ -47,7 +47,7 @@ test('a layout that disagrees with its machine is refused', (t) => {
   t.throws(() => draw(go, { packets: [packet] }), { message: /m\/b doesn't receive it/ })
 })
 
-for (const source of posterSources().filter(({ name }) => name.startsWith('overview-')))
+for (const source of fullDiagramSources().filter(({ name }) => name.startsWith('overview-')))
   test(`${source.name} is fresh: \`npm run diagrams\` renews it`, async (t) => {
     t.is(readFileSync(`docs/diagrams/${source.name}`, 'utf8'), await source.draw())
   })

@@ -1,10 +1,10 @@
-/** The poster of the abstract protocol says what its steps say. */
+/** The full diagram of the abstract protocol says what its steps say. */
 // runner: computes
 import test from 'ava'
 import type { Formula } from '../../spec/proof/logic.js'
 import { steps } from '../../spec/proof/zab-steps.js'
 import { allTransitions } from '../../src/diagram/chart.js'
-import { arrows, proofChart } from '../../src/diagram/poster/proof-chart.js'
+import { arrows, proofChart } from '../../src/diagram/full/proof-chart.js'
 
 function relationsIn(formula: Formula): readonly string[] {
   if (formula.is === 'fact') return [formula.relation]

@@ -1,4 +1,4 @@
-/** Clauses in a browser: their anchors and classes, the checklist, and their quotation beside a poster. */
+/** Clauses in a browser: their anchors and classes, the checklist, and their quotation beside a full diagram. */
 import { readerTests } from './reader.js'
 
 const readerTest = readerTests()

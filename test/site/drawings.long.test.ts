@@ -1,7 +1,7 @@
 /** Drawings of machines on the pages: seen as a whole, made larger, saved, and printed on one sheet of A3. */
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
-import { mainSubsystems, postersOf } from '../../src/site/drawn-machines.js'
+import { mainSubsystems, fullDiagramsOf } from '../../src/site/drawn-machines.js'
 import { readerTests } from './reader.js'
 
 const test = readerTests()
@@ -54,7 +54,7 @@ test('a screen shows all of a drawing with text of 11 pixels or more, and a phon
     if (mainSubsystems.includes(name))
       t.is(
         await page.locator('.opening svg:visible').count(),
-        postersOf(name, readdirSync('docs/diagrams')).length + 1,
+        fullDiagramsOf(name, readdirSync('docs/diagrams')).length + 1,
         name,
       )
   }

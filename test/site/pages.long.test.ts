@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
-import { chapters } from '../../src/site/film/chapters/index.js'
+import { chapters } from '../../src/site/animation/chapters/index.js'
 import { runnables } from '../../src/site/run/runnables.js'
 import { explorerTabs, programPages, sitePages, tabAddress } from '../../src/site/site-pages.js'
 
@@ -113,8 +113,8 @@ function isThere(target: string, anchor: string | undefined): boolean {
     return existsSync(`${site}source/${anchor.replace(/:\d+$/, '')}.txt`)
   const file = new URLSearchParams(anchor).get('file')
   if (file !== null) return existsSync(`${site}opened/${file}`)
-  const poster = new URLSearchParams(anchor).get('poster')
-  if (poster !== null) return runnables.has(poster)
+  const fullDiagram = new URLSearchParams(anchor).get('poster')
+  if (fullDiagram !== null) return runnables.has(fullDiagram)
   const chapter = new URLSearchParams(anchor).get('chapter')
   if (chapter !== null) return chapters.some(({ id }) => id === chapter)
   return pages.get(target)?.includes(`id="${anchor}"`) === true

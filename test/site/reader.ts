@@ -13,7 +13,7 @@ const executablePath = places.find((path) => path !== '' && existsSync(path))
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** Without a graphics card, 60 pictures a second would take a processor. Films get 12, and go by the clock. */
+/** Without a graphics card, 60 pictures a second would take a processor. Animations get 12, and go by the clock. */
 const fewFrames = `{
   const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame]
   const drawn = new WeakSet()

@@ -1,4 +1,4 @@
-/** Recipes in the explorer and in the film, used by clicks and keys. */
+/** Recipes in the explorer and in the animation, used by clicks and keys. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'

@@ -1,8 +1,8 @@
-/** Posters that run: every arrow can be reached, dimmed ones give their reason, and addresses keep a path. */
+/** Full diagrams that run: every arrow can be reached, dimmed ones give their reason, and addresses keep a path. */
 // runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
-import { mainSubsystems, postersOf } from '../../src/site/drawn-machines.js'
+import { mainSubsystems, fullDiagramsOf } from '../../src/site/drawn-machines.js'
 import { explainDimmed } from '../../src/site/run/explain-dimmed.js'
 import { activeStates, arrowsIn, movesFrom, startIn } from '../../src/site/run/moves.js'
 import { readRun, stateAfter, writeRun } from '../../src/site/run/run-address.js'
@@ -11,7 +11,7 @@ import { runnables } from '../../src/site/run/runnables.js'
 test('each poster of the five subsystems runs', (t) => {
   t.deepEqual(
     [...runnables.keys()].map((name) => `poster-${name}.svg`),
-    mainSubsystems.flatMap((name) => postersOf(name, readdirSync('docs/diagrams'))),
+    mainSubsystems.flatMap((name) => fullDiagramsOf(name, readdirSync('docs/diagrams'))),
   )
 })
 
@@ -83,7 +83,7 @@ for (const [address, id, reason] of [
 ] as const)
   test(`${address}: ${id} is dimmed with its reason`, (t) => {
     const run = readRun(`#poster=${address}`)
-    const [runnable, state] = [runnables.get(run.poster)!, stateAfter(run)]
+    const [runnable, state] = [runnables.get(run.fullDiagram)!, stateAfter(run)]
     t.is(explainDimmed(runnable, state, movesFrom(runnable, state), [id]), reason)
   })
 

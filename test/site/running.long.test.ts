@@ -1,4 +1,4 @@
-/** Posters that run, and those that the explorer lights up, used by clicks and keys. */
+/** Full diagrams that run, and those that the explorer lights up, used by clicks and keys. */
 import type { Page } from 'playwright-core'
 import { type AnyMachineSnapshot, type StateValue, transition } from 'xstate'
 import { overviews } from '../../src/diagram/overview/overviews.js'

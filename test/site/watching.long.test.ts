@@ -1,11 +1,11 @@
-/** The film on the first page, used by clicks and keys. */
+/** The animation on the first page, used by clicks and keys. */
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
-import { chapters } from '../../src/site/film/chapters/index.js'
+import { chapters } from '../../src/site/animation/chapters/index.js'
 import { type Reader, readerTests } from './reader.js'
 
 const readerTest = readerTests()
-/** Opens the page, and waits for the film to be drawn. */
+/** Opens the page, and waits for the animation to be drawn. */
 async function watch({ go, page }: Reader, address: string): Promise<void> {
   await go(`index.html#${address}`)
   await page.locator('.stage').waitFor()

@@ -1,10 +1,15 @@
 /** The committed diagrams: all files of `docs/` that `npm run diagrams` writes, with their content. */
 import { allStates, chartOf } from '../../src/diagram/chart.js'
 import { type DiagramFile, diagramName } from '../../src/diagram/draw.js'
-import { drawChanged, drawMarkedPoster, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
+import {
+  drawChanged,
+  drawMarkedFullDiagram,
+  indexName,
+  keptIndex,
+} from '../../src/diagram/io/kept-drawings.js'
 import { diagramsPage } from './diagrams-page.js'
 import { drawFlows } from './message-flows.js'
-import { posterSources } from '../../src/diagram/poster/posters.js'
+import { fullDiagramSources } from '../../src/diagram/full/full-diagrams.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
 import { indexOf, pageOf, type DrawnMachine, type ShownPicture } from './subsystem-page.js'
 
@@ -20,8 +25,9 @@ export async function committedFiles(readPage: ReadPage): Promise<Map<string, st
     for (const { name, text } of drawn) files.set(`diagrams/${name}`, text)
     pictures.set(registered, drawn)
   }
-  files.set(`diagrams/${indexName}`, keptIndex(pictures, posterSources()))
-  for (const poster of posterSources()) files.set(`diagrams/${poster.name}`, await drawMarkedPoster(poster))
+  files.set(`diagrams/${indexName}`, keptIndex(pictures, fullDiagramSources()))
+  for (const fullDiagram of fullDiagramSources())
+    files.set(`diagrams/${fullDiagram.name}`, await drawMarkedFullDiagram(fullDiagram))
   for (const { name, text } of drawFlows()) files.set(`diagrams/${name}`, text)
   for (const [path, text] of subsystemPages(readPage, (registered) => pictures.get(registered)!))
     files.set(path, text)

@@ -3,10 +3,10 @@ import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
 import {
   drawingsOf,
   fold,
-  foldPoster,
+  foldFullDiagram,
   mainSubsystems,
-  postersOf,
-  serverPoster,
+  fullDiagramsOf,
+  serverFullDiagram,
   titleOf,
   withOverviews,
 } from '../../src/site/drawn-machines.js'
@@ -36,10 +36,10 @@ export function diagramsPage(page: string, drawings: Drawings): string {
   const others = [...new Set(machines.map(({ subsystem }) => subsystem))].filter(
     (each) => !mainSubsystems.includes(each),
   )
-  const above = mainSubsystems.flatMap((name) => postersOf(name, drawings.names))
+  const above = mainSubsystems.flatMap((name) => fullDiagramsOf(name, drawings.names))
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
-    if (name === 'composition') return posterParagraphs([serverPoster], drawings)
+    if (name === 'composition') return fullDiagramParagraphs([serverFullDiagram], drawings)
     if (name !== 'others') return subsystemParagraphs(name, drawings)
     return others.flatMap((each) => [
       `### ${each}`,
@@ -53,11 +53,14 @@ export function diagramsPage(page: string, drawings: Drawings): string {
 }
 
 /** Shows the first picture, which is the overview if there is one, and folds the others. */
-const posterParagraphs = (posters: readonly string[], { names, read }: Drawings): readonly string[] =>
-  withOverviews(posters, names).map((name, at) => {
+const fullDiagramParagraphs = (
+  fullDiagrams: readonly string[],
+  { names, read }: Drawings,
+): readonly string[] =>
+  withOverviews(fullDiagrams, names).map((name, at) => {
     const title = titleOf(read(name))
     const picture = `![${title}](diagrams/${name})`
-    return at === 0 ? picture : foldPoster(title, picture)
+    return at === 0 ? picture : foldFullDiagram(title, picture)
   })
 
 const rulesLink = (subsystem: string): readonly string[] =>
@@ -70,10 +73,10 @@ function subsystemParagraphs(subsystem: string, drawings: Drawings): readonly st
   const groups = own
     .filter((each) => each.layer === 'spec' || specOf(each) === undefined)
     .map((first) => [first, ...own.filter((each) => each.layer === 'src' && specOf(each) === first)])
-  const posters = posterParagraphs(postersOf(subsystem, drawings.names), drawings)
+  const fullDiagrams = fullDiagramParagraphs(fullDiagramsOf(subsystem, drawings.names), drawings)
   return [
-    ...posters,
-    ...groups.map((group, at) => foldedMachines(group, drawings, posters.length === 0 && at === 0)),
+    ...fullDiagrams,
+    ...groups.map((group, at) => foldedMachines(group, drawings, fullDiagrams.length === 0 && at === 0)),
   ]
 }
 

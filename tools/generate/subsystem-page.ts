@@ -8,7 +8,7 @@ import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { allTransitions, chartOf, type ChartTransition } from '../../src/diagram/chart.js'
 import type { DiagramFile } from '../../src/diagram/draw.js'
 import { formatGuard } from '../../src/diagram/label.js'
-import { posterFileOf } from '../../src/diagram/poster/posters.js'
+import { fullDiagramFileOf } from '../../src/diagram/full/full-diagrams.js'
 import type { RegisteredMachine } from '../../src/diagram/machines.js'
 
 export const mark =
@@ -64,13 +64,13 @@ function machinePart({ registered, files }: DrawnMachine): string {
   const transitions = allTransitions(chartOf(machine))
   const rows = transitions.map((transition) => `| ${cells(transition).map(escape).join(' | ')} |`)
   const ours = [...new Set(transitions.flatMap(citedBy))].filter((id) => isOurs(stepMarks()[id]))
-  const poster = layer === 'spec' ? posterFileOf(machine.id) : undefined
+  const fullDiagram = layer === 'spec' ? fullDiagramFileOf(machine.id) : undefined
   return [
     title,
     `From [\`${file}\`](../../${file}).`,
-    ...(poster === undefined
+    ...(fullDiagram === undefined
       ? []
-      : [`![Poster of the machine ${machine.id}](../diagrams/${poster})`, '### All of its transitions']),
+      : [`![Poster of the machine ${machine.id}](../diagrams/${fullDiagram})`, '### All of its transitions']),
     ...pictures,
     `<details>\n<summary>Its ${transitions.length} transitions as a table</summary>\n`,
     '| in | on | if | does | goes to | rules |\n| --- | --- | --- | --- | --- | --- |\n' + rows.join('\n'),

@@ -84,7 +84,7 @@ export const layers = [
   'src/conform/client',
   'src/conform/real',
   'src/site/io',
-  'src/site/film',
+  'src/site/animation',
   'src/site/run',
   'src/site',
   'src/site/browser',

@@ -88,7 +88,7 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
   ].join('\n')
 }
 
-/** A log message. A terminal has no links, so the file of the arrow's poster is named. */
+/** A log message. A terminal has no links, so the file of the arrow's full diagram is named. */
 export function formatMessage({ place, heading, text }: IndexedMessage, { width, paint }: Look): string {
   const lines = markdownLines(text.replace(/\]\((diagrams\/[^#]+)#.*?\)/, '$&, in docs/$1'), width - 2)
   const body = lines.map((line) => `  ${line}`.trimEnd()).join('\n')

@@ -7,7 +7,7 @@ import { isOurs } from '../../base/rules/apache-marks.js'
 import { chartOf } from '../chart.js'
 import { type DiagramFile, diagramName, draw } from '../draw.js'
 import type { RegisteredMachine } from '../machines.js'
-import type { PosterSource } from '../poster/posters.js'
+import type { FullDiagramSource } from '../full/full-diagrams.js'
 import { addFootnotes } from '../footnotes.js'
 import { stepMarks } from './step-marks.js'
 
@@ -29,19 +29,23 @@ export async function drawChanged(registered: RegisteredMachine, folder: string)
   return cache.files.map((file) => ({ ...file, text: read(file.name) }))
 }
 
-/** A poster's SVG: that in the folder, unless its machines or the code that draws have changed. */
-export async function drawChangedPoster(poster: PosterSource, folder: string): Promise<string> {
-  const file = join(folder, poster.name)
-  const isKept = readIndex(folder)[poster.name]?.digest === posterDigest(poster) && existsSync(file)
-  return isKept ? readFileSync(file, 'utf8') : drawMarkedPoster(poster)
+/** A full diagram's SVG: that in the folder, unless its machines or the code that draws have changed. */
+export async function drawChangedFullDiagram(
+  fullDiagram: FullDiagramSource,
+  folder: string,
+): Promise<string> {
+  const file = join(folder, fullDiagram.name)
+  const isKept =
+    readIndex(folder)[fullDiagram.name]?.digest === fullDiagramDigest(fullDiagram) && existsSync(file)
+  return isKept ? readFileSync(file, 'utf8') : drawMarkedFullDiagram(fullDiagram)
 }
 
 /** A machine's pictures in SVG, with a footnote for each step that is zoospec's own. */
 export const drawMarked = async (registered: RegisteredMachine): Promise<DiagramFile[]> =>
   (await draw(registered, 'svg')).map((file) => ({ ...file, text: addFootnotes(file.text, stepMarks()) }))
 
-export const drawMarkedPoster = async (poster: PosterSource): Promise<string> =>
-  addFootnotes(await poster.draw(), stepMarks())
+export const drawMarkedFullDiagram = async (fullDiagram: FullDiagramSource): Promise<string> =>
+  addFootnotes(await fullDiagram.draw(), stepMarks())
 
 function readIndex(folder: string): Readonly<Record<string, DrawingCache>> {
   const file = join(folder, indexName)
@@ -51,7 +55,7 @@ function readIndex(folder: string): Readonly<Record<string, DrawingCache>> {
 /** The text of the index. */
 export function keptIndex(
   drawn: ReadonlyMap<RegisteredMachine, readonly DiagramFile[]>,
-  posters: readonly PosterSource[] = [],
+  fullDiagrams: readonly FullDiagramSource[] = [],
 ): string {
   const lines = [...drawn].map(([registered, files]) => {
     const cache: DrawingCache = {
@@ -60,20 +64,23 @@ export function keptIndex(
     }
     return `  "${diagramName(registered)}": ${JSON.stringify(cache)}`
   })
-  for (const poster of posters) {
-    const cache: DrawingCache = { digest: posterDigest(poster), files: [{ name: poster.name, part: '' }] }
-    lines.push(`  "${poster.name}": ${JSON.stringify(cache)}`)
+  for (const fullDiagram of fullDiagrams) {
+    const cache: DrawingCache = {
+      digest: fullDiagramDigest(fullDiagram),
+      files: [{ name: fullDiagram.name, part: '' }],
+    }
+    lines.push(`  "${fullDiagram.name}": ${JSON.stringify(cache)}`)
   }
   return `{\n${lines.join(',\n')}\n}\n`
 }
 
 let drawingCode: string | undefined
-let posterCode: string | undefined
+let fullDiagramCode: string | undefined
 
 const digestOf = ({ machine }: RegisteredMachine): string => digest(chartOf(machine))
 
-const posterDigest = ({ charts }: PosterSource): string =>
-  digest([(posterCode ??= readDrawingCode('poster') + readDrawingCode('overview')), charts])
+const fullDiagramDigest = ({ charts }: FullDiagramSource): string =>
+  digest([(fullDiagramCode ??= readDrawingCode('full') + readDrawingCode('overview')), charts])
 
 function digest(input: unknown): string {
   drawingCode ??= readDrawingCode('.')

@@ -1,10 +1,10 @@
-/** Renders an overview (a state diagram that fits one slide) as SVG for `posters.ts`, with the attributes by which the site highlights steps. */
+/** Renders an overview (a state diagram that fits one slide) as SVG for `full-diagrams.ts`, with the attributes by which the site highlights steps. */
 import { citingAll } from '../cited-clauses.js'
 import { allTransitions, type Chart } from '../chart.js'
 import type { Point } from '../layout.js'
-import { anyOf, inWords } from '../poster/phrases.js'
-import { arrowGroup, headOf, posterDocument } from '../poster/poster-frame.js'
-import { markPhrase, stateId, stateMark, transitionId } from '../poster/poster-marks.js'
+import { anyOf, inWords } from '../full/phrases.js'
+import { arrowGroup, headOf, fullDiagramDocument } from '../full/diagram-frame.js'
+import { markPhrase, stateId, stateMark, transitionId } from '../full/diagram-marks.js'
 import { escapeMarkup } from '../../base/text/escape-markup.js'
 import { num, pathData } from '../svg.js'
 import { fontSize, textWidth, wrapText } from '../text-width.js'
@@ -51,7 +51,7 @@ export function overviewSvg(charts: readonly Chart[], layout: Layout, shape: Sha
     ...content,
     '</g>',
   ]
-  return posterDocument(
+  return fullDiagramDocument(
     {
       title,
       colour: lanes[charts[0]!.id]!.colour,

@@ -3,9 +3,9 @@
  * `meta.brief`. Coordinates and captions come from a fixed `Layout`.
  */
 import { allStates, allTransitions, type Chart, type ChartState, type ChartTransition } from '../chart.js'
-import { type Look, lookOf } from '../poster/phrases.js'
-import type { Colour } from '../poster/poster-frame.js'
-import { stateId } from '../poster/poster-marks.js'
+import { type Look, lookOf } from '../full/phrases.js'
+import type { Colour } from '../full/diagram-frame.js'
+import { stateId } from '../full/diagram-marks.js'
 import { isWithin } from '../view.js'
 
 /** For a slide, or for a phone. */
@@ -46,7 +46,7 @@ export interface Packet extends Readonly<Record<Shape, readonly [fromX: number, 
   readonly events: readonly string[]
   /** By default the name of its event. */
   readonly text?: string
-  /** Its colour in the film. */
+  /** Its colour in the animation. */
   readonly kind: 'epoch' | 'write' | 'ack'
 }
 

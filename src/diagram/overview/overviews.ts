@@ -279,7 +279,7 @@ const composition: Lane = {
   },
 }
 
-/** The overviews, by the name of the detailed diagram (poster) that each summarizes. */
+/** The overviews, by the name of the detailed diagram (full diagram) that each summarizes. */
 export const overviews: ReadonlyMap<string, Layout> = new Map<string, Layout>([
   [
     'election',
@@ -315,5 +315,5 @@ export const overviews: ReadonlyMap<string, Layout> = new Map<string, Layout>([
   ],
 ])
 
-export const overviewFile = (poster: string, shape: Shape = 'wide'): string =>
-  `overview-${poster}${shape === 'wide' ? '' : '.narrow'}.svg`
+export const overviewFile = (fullDiagram: string, shape: Shape = 'wide'): string =>
+  `overview-${fullDiagram}${shape === 'wide' ? '' : '.narrow'}.svg`

@@ -97,7 +97,7 @@ export function enlargeDrawings(): void {
     button.setAttribute('aria-label', `${name}, larger`)
     button.addEventListener('click', () => enlarge(drawing, name))
     holder.append(' ', button)
-    // A phone shows a poster too small to aim at its arrows, so a touch enlarges it.
+    // A phone shows a full diagram too small to aim at its arrows, so a touch enlarges it.
     drawing.addEventListener(
       'click',
       (event) => {

@@ -7,7 +7,7 @@ export function followArrows(): void {
   document.addEventListener('click', (event) => {
     // The explorer's sequence diagram is in a shadow root, which hides the event's target.
     const [target] = event.composedPath()
-    // In a poster that runs, a click takes the step.
+    // In a full diagram that runs, a click takes the step.
     if (!(target instanceof SVGElement) || target.closest('.running') !== null) return
     const part = target.closest<SVGElement>('[data-cites], svg .rule, .footnotes')
     const [id] = /[A-Z]+-\d+[a-z]?/.exec(part?.dataset['cites'] ?? part?.textContent ?? '') ?? []

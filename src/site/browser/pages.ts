@@ -19,7 +19,7 @@ search()
 showSource()
 skipToContent()
 followReader()
-startFilm()
+startAnimation()
 
 /** Moves the focus to the content without changing the address, which may contain a path. */
 function skipToContent(): void {
@@ -30,7 +30,7 @@ function skipToContent(): void {
 }
 
 /** Makes the landing page's link to the animated tutorial open its first chapter, and play it. */
-function startFilm(): void {
+function startAnimation(): void {
   document.querySelector('.doors a[href^="#chapter="]')?.addEventListener('click', (event) => {
     const chapter = document.querySelector<HTMLElement>('.chapters button')
     if (chapter === null) return

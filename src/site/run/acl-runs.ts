@@ -9,7 +9,7 @@ import {
   permissionMachine,
 } from '../../../spec/acl/permission-machine.js'
 import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'
-import { goal, type Offer, type RunnablePoster, type RunState, situation } from './runnable.js'
+import { goal, type Offer, type RunnableDiagram, type RunState, situation } from './runnable.js'
 
 const utf8 = (text: string) => new TextEncoder().encode(text)
 const user = (login: string): Id => ({ scheme: 'digest', id: digestOf(utf8(login)) })
@@ -78,7 +78,7 @@ const checks = {
   someEntryPermits: 'an entry grants the permission to this client',
 }
 
-export const permissionRun: RunnablePoster<readonly Acl[]> = {
+export const permissionRun: RunnableDiagram<readonly Acl[]> = {
   machines: [permissionMachine],
   subsystem: 'acl',
   hint: 'Send setData as Bob, and follow its way to NoAuth. Then try another request, or another situation.',
@@ -139,7 +139,7 @@ const proofs = [
 const proving = <Type extends string>(type: Type) =>
   proofs.map(([scheme, auth, text, rule]) => ({ event: { type, scheme, auth: utf8(auth) }, text, rule }))
 
-export const identitiesRun: RunnablePoster = {
+export const identitiesRun: RunnableDiagram = {
   machines: [identitiesMachine],
   subsystem: 'acl',
   hint: 'Authenticate with a wrong password. Is that an error?',
@@ -194,7 +194,7 @@ const givenIds: readonly Id[] = [
   { scheme: 'magic', id: 'bob' },
 ]
 
-export const aclRun: RunnablePoster<readonly Acl[]> = {
+export const aclRun: RunnableDiagram<readonly Acl[]> = {
   machines: [aclMachine],
   subsystem: 'acl',
   hint: 'Each question is decided in one step. Go back to ask the next one.',

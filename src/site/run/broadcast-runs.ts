@@ -15,7 +15,7 @@ import {
   withoutEffects,
 } from './broadcast-situations.js'
 import { explainBroadcast, formatPacket } from './explain-broadcast.js'
-import { goal, type Offer, type RunnablePoster, type RunState, situation } from './runnable.js'
+import { goal, type Offer, type RunnableDiagram, type RunState, situation } from './runnable.js'
 
 /** The indexes of the machines. A server's id is one more. */
 const [leader, follower] = [0, 1]
@@ -42,7 +42,7 @@ function arrivalAt(to: number, { world }: RunState<Queues>): readonly Offer<Queu
 
 const hasEnded = ({ snapshots }: RunState): boolean => snapshots.some(({ status }) => status === 'done')
 
-export const pairRun: RunnablePoster<Queues> = {
+export const pairRun: RunnableDiagram<Queues> = {
   machines: [leaderMachine, followerMachine],
   subsystem: 'broadcast',
   hint: 'The third server is silent, so these two are the quorum. The zxid 0x200000001 is write 1 of epoch 2.',
@@ -187,7 +187,7 @@ const handlerChoices: Readonly<Record<LearnerHandlerEvent['type'], string>> = {
   WAIT: 'it accepts early',
 }
 
-export const learnerHandlerRun: RunnablePoster = {
+export const learnerHandlerRun: RunnableDiagram = {
   machines: [learnerHandlerMachine],
   subsystem: 'broadcast',
   hint: 'Take one follower from its first packet until it serves clients.',

@@ -1,7 +1,7 @@
 /** Maps the enabled events ("moves") of an interactive state diagram to its buttons, and to clicks on its arrows. */
 import { titleOf } from './describe-step.js'
 import type { Move } from './moves.js'
-import type { RunnablePoster } from './runnable.js'
+import type { RunnableDiagram } from './runnable.js'
 
 /** A button that keeps its place in every state. */
 export interface Choice {
@@ -23,10 +23,10 @@ export interface Click {
   readonly direct: Move | undefined
 }
 
-export function choicesAmong(poster: RunnablePoster, moves: readonly Move[]): Choices {
-  const main = poster.choices.map((key) => {
+export function choicesAmong(fullDiagram: RunnableDiagram, moves: readonly Move[]): Choices {
+  const main = fullDiagram.choices.map((key) => {
     const move = moves.find(({ offer, text }) => (offer.choice ?? text) === key)
-    return { key, text: move === undefined ? key : titleOf(poster, move), move }
+    return { key, text: move === undefined ? key : titleOf(fullDiagram, move), move }
   })
   return { main, others: moves.filter((each) => !main.some(({ move }) => move === each)) }
 }

@@ -1,7 +1,7 @@
 /** Describes a step of an interactive state diagram for the reader: the event, its effects, and the clauses that decided it. */
 import type { AnyStateMachine } from 'xstate'
 import { arrowsIn, type Move } from './moves.js'
-import type { RunnablePoster } from './runnable.js'
+import type { RunnableDiagram } from './runnable.js'
 
 export interface StepDescription {
   readonly title: string
@@ -10,12 +10,12 @@ export interface StepDescription {
   readonly clauses: readonly string[]
 }
 
-export const titleOf = ({ machines }: RunnablePoster, { text, offer }: Move): string =>
+export const titleOf = ({ machines }: RunnableDiagram, { text, offer }: Move): string =>
   machines.length > 1 ? `${machines[offer.to ?? 0]!.id}: ${text}` : text
 
-export function describeStep(poster: RunnablePoster, move: Move): StepDescription {
+export function describeStep(fullDiagram: RunnableDiagram, move: Move): StepDescription {
   const { text, offer, taken, outcome, notes = [] } = move
-  const machine = poster.machines[offer.to ?? 0]!
+  const machine = fullDiagram.machines[offer.to ?? 0]!
   // Of a chain of eventless (`at once`) transitions, only the last is described, because it decides the result.
   const told = taken.filter(({ event }, at) => event !== 'at once' || at === taken.length - 1)
   const phrases = told.flatMap(({ description = text, source }) => {
@@ -28,7 +28,7 @@ export function describeStep(poster: RunnablePoster, move: Move): StepDescriptio
     return question?.endsWith('?') === true ? `${question} ${description}` : description
   })
   return {
-    title: titleOf(poster, move),
+    title: titleOf(fullDiagram, move),
     lines: [...new Set([...(outcome === undefined ? phrases : [outcome]), ...notes])],
     clauses: findClauses(machine, move),
   }

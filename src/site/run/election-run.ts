@@ -15,7 +15,7 @@ import type {
 } from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority } from '../../../spec/quorum/quorum.js'
-import { goal, type Offer, type RunnablePoster, type RunState, situation } from './runnable.js'
+import { goal, type Offer, type RunnableDiagram, type RunState, situation } from './runnable.js'
 
 const ensemble = { quorums: [majority([1, 2, 3])], observers: [4] }
 const lastZxids = [5, 3, 8, 5].map((counter) => makeZxid(1, counter))
@@ -105,7 +105,7 @@ function handover({ snapshots: [snapshot], world }: RunState<Peers>): ElectionOf
 const isObserver = ({ snapshots: [snapshot] }: RunState): boolean =>
   !(snapshot!.context as ElectionContext).server.isVoter
 
-export const electionRun: RunnablePoster<Peers> = {
+export const electionRun: RunnableDiagram<Peers> = {
   machines: [electionMachine],
   subsystem: 'election',
   hint: 'Start the server, and send it the votes of the others. Two equal votes of three are a quorum.',

@@ -5,23 +5,23 @@
  * reader could send to the machine `to`, unless an `obstacle` says why not. A `Move` is an offer that works, with its
  * transitions.
  */
-import { inWords } from '../../diagram/poster/phrases.js'
+import { inWords } from '../../diagram/full/phrases.js'
 import { isWithin } from '../../diagram/view.js'
 import { arrowsOffering } from './choices.js'
 import { type Arrow, arrowsIn, type Move } from './moves.js'
-import type { Offer, RunnablePoster, RunState } from './runnable.js'
+import type { Offer, RunnableDiagram, RunState } from './runnable.js'
 
 /** @param ids the transitions behind the dimmed label */
 export function explainDimmed(
-  poster: RunnablePoster,
+  fullDiagram: RunnableDiagram,
   state: RunState,
   moves: readonly Move[],
   ids: readonly string[],
 ): string {
-  const at = poster.machines.findIndex(({ id }) => ids[0]!.startsWith(`${id}/`))
+  const at = fullDiagram.machines.findIndex(({ id }) => ids[0]!.startsWith(`${id}/`))
   const snapshot = state.snapshots[at]!
   if (snapshot.status !== 'active') return 'This machine has reached its end. Use Back or Reset.'
-  const arrows = arrowsIn(poster.machines[at]!).filter(({ id }) => ids.includes(id))
+  const arrows = arrowsIn(fullDiagram.machines[at]!).filter(({ id }) => ids.includes(id))
   const unlike = moves.find(
     (move) => move.outcome !== undefined && move.taken.some(({ id }) => ids.includes(id)),
   )
@@ -37,9 +37,9 @@ export function explainDimmed(
     const names = new Set(arrows.map(({ source }) => `“${inWords(source.split('.').at(-1)!)}”`))
     return `This is possible only in the state ${[...names].join(' or ')}.`
   }
-  const offers = poster.offers(state).filter(({ to = 0 }) => to === at)
-  const condition = ({ guard = '' }: Arrow) => poster.conditions[guard] ?? inWords(guard)
-  const { guards } = poster.machines[at]!.implementations
+  const offers = fullDiagram.offers(state).filter(({ to = 0 }) => to === at)
+  const condition = ({ guard = '' }: Arrow) => fullDiagram.conditions[guard] ?? inWords(guard)
+  const { guards } = fullDiagram.machines[at]!.implementations
   const passes = ({ guard }: Arrow, { event, obstacle }: Offer): boolean =>
     typeof obstacle !== 'string' &&
     (guard === undefined || guards[guard]!({ context: snapshot.context as object, event }, undefined))
@@ -66,7 +66,7 @@ export function explainDimmed(
       : [`Another transition comes first, because ${condition(first)}.`]
   })
   if (reasons.length > 0) return [...new Set(reasons)].join(' ')
-  const [next] = poster.packets?.(state)[at] ?? []
+  const [next] = fullDiagram.packets?.(state)[at] ?? []
   const awaited = [...new Set(near.map(({ event }) => event))].join(' or ')
   return `It needs ${awaited}, but ${next === undefined ? 'no packet is on its way' : `the next packet is ${next}`}.`
 }

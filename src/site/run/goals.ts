@@ -2,7 +2,7 @@
 import { choicesAmong } from './choices.js'
 import { type Move, movesFrom } from './moves.js'
 import { beginRun, type Run, stateAfter } from './run-address.js'
-import type { Goal, RunnablePoster, RunState } from './runnable.js'
+import type { Goal, RunnableDiagram, RunState } from './runnable.js'
 import { runnables } from './runnables.js'
 
 export interface Plan {
@@ -17,22 +17,26 @@ const maxStates = 400
 export const hasReached = ({ path }: Run, goal: Goal): boolean => path.some((move) => goal.isReachedBy(move))
 
 export function planGoal(run: Run, goal: Goal): Plan {
-  const poster = runnables.get(run.poster)!
-  const starts = [beginRun(run.poster, run.situation), beginRun(run.poster, goal.situation)]
+  const fullDiagram = runnables.get(run.fullDiagram)!
+  const starts = [beginRun(run.fullDiagram, run.situation), beginRun(run.fullDiagram, goal.situation)]
   for (const from of hasReached(run, goal) ? starts : [run, ...starts]) {
-    const moves = findShortestPath(poster, stateAfter(from), goal)
+    const moves = findShortestPath(fullDiagram, stateAfter(from), goal)
     if (moves !== undefined) return { from, moves }
   }
-  throw new Error(`No path of the poster ${run.poster} reaches the goal “${goal.text}”.`)
+  throw new Error(`No path of the diagram ${run.fullDiagram} reaches the goal “${goal.text}”.`)
 }
 
 /** A breadth-first search over the main choices. Of equally short paths, it finds the one with the best-ranked choices. */
-function findShortestPath(poster: RunnablePoster, start: RunState, goal: Goal): readonly Move[] | undefined {
+function findShortestPath(
+  fullDiagram: RunnableDiagram,
+  start: RunState,
+  goal: Goal,
+): readonly Move[] | undefined {
   const paths: (readonly Move[])[] = [[]]
   const seen = new Set([fingerprint(start)])
   for (const path of paths) {
     const state = path.at(-1)?.after ?? start
-    for (const { move } of choicesAmong(poster, movesFrom(poster, state)).main) {
+    for (const { move } of choicesAmong(fullDiagram, movesFrom(fullDiagram, state)).main) {
       if (move === undefined) continue
       if (goal.isReachedBy(move)) return [...path, move]
       const key = fingerprint(move.after)

@@ -1,5 +1,5 @@
 /**
- * Rewords a model's steps and states for the state explorer, with the labels of the simplified state diagrams ("posters"). The models' own
+ * Rewords a model's steps and states for the state explorer, with the labels of the simplified state diagrams. The models' own
  * texts can't change, because replays of stored counterexamples compare them line by line.
  */
 import { type Acl, AddWatchMode, errorName, Perms, WatcherType } from '../../../spec/vocabulary/index.js'
@@ -10,7 +10,7 @@ import type { SessionState } from '../../check/systems/session-system.js'
 import type { SessionAction } from '../../check/systems/session/session-steps.js'
 import { paths, type WatchAction, type WatcherAction } from '../../check/systems/watcher/watcher-steps.js'
 import { formatAcl, permissionNames } from './acl-runs.js'
-import { findTaken, type TakenArrow } from './model-posters.js'
+import { findTaken, type TakenArrow } from './model-diagrams.js'
 
 /** `told` is the model's own description of the step. A `phrase` is the label of a transition that the step has taken. */
 export function phraseStep(model: AnyModel, before: unknown, action: unknown, told: StepDescription): string {
@@ -89,7 +89,7 @@ const sessionState = ({ machines, silent }: SessionState): ShownState =>
     }),
   )
 
-/** For transitions that the poster doesn't show. */
+/** For transitions that the full diagram doesn't show. */
 const sessionEvents: Readonly<Partial<Record<SessionAction['kind'], string>>> = {
   created: 'createSession is committed',
   touch: 'the client sends a request or a ping',

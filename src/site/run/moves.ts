@@ -7,8 +7,8 @@ import {
   createActor,
 } from 'xstate'
 import { allTransitions, chartOf } from '../../diagram/chart.js'
-import { stateId, transitionId } from '../../diagram/poster/poster-marks.js'
-import type { Arrow, Move, Offer, RunnablePoster, RunState, Situation } from './runnable.js'
+import { stateId, transitionId } from '../../diagram/full/diagram-marks.js'
+import type { Arrow, Move, Offer, RunnableDiagram, RunState, Situation } from './runnable.js'
 
 export type { Arrow, Move } from './runnable.js'
 
@@ -36,15 +36,15 @@ export const activeStates = ({ snapshots }: RunState): readonly string[] =>
       .map(({ machine, path }) => stateId(machine.id, path.join('.'))),
   )
 
-export function movesFrom(poster: RunnablePoster, state: RunState): readonly Move[] {
-  const { machines } = poster
+export function movesFrom(fullDiagram: RunnableDiagram, state: RunState): readonly Move[] {
+  const { machines } = fullDiagram
   const counts = new Map<string, number>()
-  return poster.offers(state).flatMap((offer) => {
+  return fullDiagram.offers(state).flatMap((offer) => {
     const { event, to = 0 } = offer
     const kind = machines.length > 1 ? `${machines[to]!.id}-${event.type}` : event.type
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    return tryOffer(poster, state, offer, count === 1 ? kind : `${kind}-${count}`) ?? []
+    return tryOffer(fullDiagram, state, offer, count === 1 ? kind : `${kind}-${count}`) ?? []
   })
 }
 
@@ -52,7 +52,12 @@ export function movesFrom(poster: RunnablePoster, state: RunState): readonly Mov
  * Sends an offer's event to the machine `to`. `world` is the state outside the machines, such as packets in transit. Undefined if
  * the offer has an `obstacle`, or if it takes no transition and is no step of the world alone (`worldRule`).
  */
-function tryOffer(poster: RunnablePoster, before: RunState, offer: Offer, name: string): Move | undefined {
+function tryOffer(
+  fullDiagram: RunnableDiagram,
+  before: RunState,
+  offer: Offer,
+  name: string,
+): Move | undefined {
   const { earlier, event, to = 0, world = before.world, rule, outcome } = offer
   if (typeof offer.obstacle === 'string') return undefined
   let snapshot = before.snapshots[to]!
@@ -60,11 +65,11 @@ function tryOffer(poster: RunnablePoster, before: RunState, offer: Offer, name: 
   const taken: Arrow[] = []
   const notes = [...(offer.notes ?? [])]
   for (const each of earlier === undefined ? [event] : [earlier, event]) {
-    const sent = send(poster.machines[to]!, snapshot, each)
+    const sent = send(fullDiagram.machines[to]!, snapshot, each)
     const actions = sent.taken.flatMap((arrow) => arrow.actions)
     snapshot = sent.snapshot
     taken.push(...sent.taken)
-    notes.push(...actions.flatMap((action) => poster.effect?.(action, each) ?? []))
+    notes.push(...actions.flatMap((action) => fullDiagram.effect?.(action, each) ?? []))
   }
   const text = offer.text ?? taken[0]?.description
   if (text === undefined || (taken.length === 0 && offer.worldRule === undefined)) return undefined
@@ -75,18 +80,18 @@ function tryOffer(poster: RunnablePoster, before: RunState, offer: Offer, name: 
     offer,
     taken,
     before,
-    after: poster.route?.(moved) ?? moved,
+    after: fullDiagram.route?.(moved) ?? moved,
     rule,
     outcome,
     notes,
   }
-  return { ...move, ...poster.explain?.(move) }
+  return { ...move, ...fullDiagram.explain?.(move) }
 }
 
 /** A situation's first state: takes the first move repeatedly until the situation is ready. */
-export function startIn(poster: RunnablePoster, situation: Situation): RunState {
+export function startIn(fullDiagram: RunnableDiagram, situation: Situation): RunState {
   let state = situation.start()
-  while (situation.isReady?.(state) === false) state = movesFrom(poster, state)[0]!.after
+  while (situation.isReady?.(state) === false) state = movesFrom(fullDiagram, state)[0]!.after
   return state
 }
 

@@ -4,7 +4,7 @@ import type { RunState } from './runnable.js'
 import { runnables } from './runnables.js'
 
 export interface Run {
-  readonly poster: string
+  readonly fullDiagram: string
   readonly situation: string
   readonly start: RunState
   readonly path: readonly Move[]
@@ -14,40 +14,40 @@ export interface Run {
 
 export const stateAfter = ({ start, path }: Run): RunState => path.at(-1)?.after ?? start
 
-export function beginRun(poster: string, chosen?: string): Run {
-  const runnablePoster = runnables.get(poster)!
-  const situation = chosen ?? Object.keys(runnablePoster.situations)[0]!
+export function beginRun(fullDiagram: string, chosen?: string): Run {
+  const runnableDiagram = runnables.get(fullDiagram)!
+  const situation = chosen ?? Object.keys(runnableDiagram.situations)[0]!
   return {
-    poster,
+    fullDiagram,
     situation,
-    start: startIn(runnablePoster, runnablePoster.situations[situation]!),
+    start: startIn(runnableDiagram, runnableDiagram.situations[situation]!),
     path: [],
   }
 }
 
-export const writeRun = ({ poster, situation, path }: Run): string =>
-  `#poster=${poster}&start=${situation}${path.length === 0 ? '' : `&path=${path.map(({ name }) => name).join('.')}`}`
+export const writeRun = ({ fullDiagram, situation, path }: Run): string =>
+  `#poster=${fullDiagram}&start=${situation}${path.length === 0 ? '' : `&path=${path.map(({ name }) => name).join('.')}`}`
 
 /** Follows an address as far as it is valid. */
 export function readRun(hash: string): Run {
   const given = new URLSearchParams(hash.slice(1))
-  const poster = given.get('poster') ?? 'session'
-  const runnablePoster = runnables.get(poster)
-  if (runnablePoster === undefined)
+  const fullDiagram = given.get('poster') ?? 'session'
+  const runnableDiagram = runnables.get(fullDiagram)
+  if (runnableDiagram === undefined)
     return {
       ...beginRun('session'),
-      remark: `There is no runnable diagram “${poster}”. Choose one from the list.`,
+      remark: `There is no runnable diagram “${fullDiagram}”. Choose one from the list.`,
     }
   const situation = given.get('start') ?? undefined
-  if (situation !== undefined && !Object.hasOwn(runnablePoster.situations, situation))
+  if (situation !== undefined && !Object.hasOwn(runnableDiagram.situations, situation))
     return {
-      ...beginRun(poster),
+      ...beginRun(fullDiagram),
       remark: `This diagram has no situation “${situation}”, so it starts in its first one.`,
     }
   const path: Move[] = []
-  const run = { ...beginRun(poster, situation), path }
+  const run = { ...beginRun(fullDiagram, situation), path }
   for (const name of given.get('path')?.match(/[^.]+/g) ?? []) {
-    const move = movesFrom(runnablePoster, stateAfter(run)).find((each) => each.name === name)
+    const move = movesFrom(runnableDiagram, stateAfter(run)).find((each) => each.name === name)
     if (move === undefined)
       return {
         ...run,

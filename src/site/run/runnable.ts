@@ -1,4 +1,4 @@
-/** The configuration that makes a state diagram ("poster") interactive: initial states ("situations"), candidate events ("offers"), goals and texts. */
+/** The configuration that makes a state diagram interactive: initial states ("situations"), candidate events ("offers"), goals and texts. */
 import { type AnyEventObject, type AnyMachineSnapshot, type AnyStateMachine, initialTransition } from 'xstate'
 import type { ChartTransition } from '../../diagram/chart.js'
 
@@ -32,7 +32,7 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly earlier?: Event
   /** By default the phrase of its transition. An event without any words is not offered. */
   readonly text?: string
-  /** The key of its button in `RunnablePoster.choices`; by default its text. */
+  /** The key of its button in `RunnableDiagram.choices`; by default its text. */
   readonly choice?: string
   /** Whether only a click on its first arrow offers it. The labels of the arrows that follow wouldn't suggest this event. */
   readonly isDetour?: boolean
@@ -50,7 +50,7 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly isPacket?: boolean
 }
 
-/** A transition, with its mark on the poster. */
+/** A transition, with its mark on the full diagram. */
 export interface Arrow extends ChartTransition {
   readonly id: string
   readonly clauses: readonly string[]
@@ -77,7 +77,7 @@ export interface Goal<World = unknown> {
   isOutOfReach?(state: RunState): boolean
 }
 
-export interface RunnablePoster<World = unknown> {
+export interface RunnableDiagram<World = unknown> {
   readonly machines: readonly AnyStateMachine[]
   /** The page of its rules. */
   readonly subsystem: string

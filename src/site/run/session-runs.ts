@@ -9,7 +9,7 @@ import {
   sessionMachine,
 } from '../../../spec/session/session-machine.js'
 import { defaultBounds } from '../../../spec/session/timeouts.js'
-import { type Goal, goal, type Offer, type RunnablePoster, type RunState, situation } from './runnable.js'
+import { type Goal, goal, type Offer, type RunnableDiagram, type RunState, situation } from './runnable.js'
 
 const settings = { tickTime: 2000, ...defaultBounds(2000) }
 const seconds = (milliseconds: number): string => `${milliseconds / 1000} s`
@@ -111,7 +111,7 @@ const ending = (text: string, isClosedByClient: boolean): Goal<SessionWorld> => 
     offer.event.type === 'ENDED' && after.world.isClosedByClient === isClosedByClient,
 })
 
-export const sessionRun: RunnablePoster<SessionWorld> = {
+export const sessionRun: RunnableDiagram<SessionWorld> = {
   machines: [sessionMachine],
   subsystem: 'session',
   hint: 'Create the session, break its connection, and let it expire. Then try to reconnect.',
@@ -154,7 +154,7 @@ export const sessionRun: RunnablePoster<SessionWorld> = {
 }
 
 /** The client's KeeperState. `world`, the state outside the machine, is whether the client has a session. */
-export const keeperStateRun: RunnablePoster<boolean> = {
+export const keeperStateRun: RunnableDiagram<boolean> = {
   machines: [keeperStateMachine],
   subsystem: 'session',
   hint: 'Connect, and lose the connection. When does the client learn that its session has expired?',
@@ -189,7 +189,7 @@ export const keeperStateRun: RunnablePoster<boolean> = {
 }
 
 /** A local session. `world` is whether another server has refused the client. */
-export const localSessionRun: RunnablePoster<boolean> = {
+export const localSessionRun: RunnableDiagram<boolean> = {
   machines: [localSessionMachine],
   subsystem: 'session',
   hint: 'Create an ephemeral znode, in each of the two situations.',

@@ -12,7 +12,7 @@ import {
   goal,
   type Move,
   type Offer,
-  type RunnablePoster,
+  type RunnableDiagram,
   type RunState,
   situation,
 } from './runnable.js'
@@ -164,7 +164,7 @@ function explainReconnection(move: Move): Explanation {
   return { rule, outcome: `This change doesn’t concern a ${kind} watch, so the watch is set again.` }
 }
 
-export const watchLifeRun: RunnablePoster<WatchedTree> = {
+export const watchLifeRun: RunnableDiagram<WatchedTree> = {
   machines: [watchLifeMachine],
   subsystem: 'watcher',
   hint: 'Set a watch, and call setData twice. Then go back, break the connection, and let the session expire.',

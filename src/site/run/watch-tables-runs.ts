@@ -5,7 +5,7 @@ import type { WatcherEvents } from '../../../spec/watcher/watch-events.js'
 import { watchTables38Machine } from '../../../spec/watcher/watch-tables-38-machine.js'
 import { watchTablesMachine } from '../../../spec/watcher/watch-tables-machine.js'
 import { activeStates } from './moves.js'
-import { type Explanation, goal, type Move, type Offer, type RunnablePoster, situation } from './runnable.js'
+import { type Explanation, goal, type Move, type Offer, type RunnableDiagram, situation } from './runnable.js'
 import {
   addWatches,
   describeNotification,
@@ -81,7 +81,7 @@ function explain({ offer: { event, worldRule }, taken, before, after }: Move): E
   return isHalf ? { rule: 'WATCHER-91' } : {}
 }
 
-const tablesRun = (machine: AnyStateMachine): RunnablePoster<WatchedTree> => ({
+const tablesRun = (machine: AnyStateMachine): RunnableDiagram<WatchedTree> => ({
   machines: [machine],
   subsystem: 'watcher',
   hint: 'Call addWatch and then getData, and change the data. Which watch is left?',

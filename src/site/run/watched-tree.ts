@@ -1,7 +1,7 @@
 /** The tiny data tree behind the interactive diagrams of watches: the watched znode `/app`, at most one child, and the possible writes. */
 import { AddWatchMode } from '../../../spec/vocabulary/index.js'
 import { eventName, type notifications } from '../../../spec/watcher/watch-events.js'
-import type { RunnablePoster } from './runnable.js'
+import type { RunnableDiagram } from './runnable.js'
 
 export interface WatchedTree {
   readonly exists: boolean
@@ -51,7 +51,7 @@ export const addWatches = [
 
 export const modeConditions = { isPersistent: 'the mode is persistent', isRecursive: 'the mode is recursive' }
 
-export const describeNotification: NonNullable<RunnablePoster['effect']> = (action, { change, at }) => {
+export const describeNotification: NonNullable<RunnableDiagram['effect']> = (action, { change, at }) => {
   if (!action.startsWith('tell')) return undefined
   const name =
     action === 'tellChange'

@@ -1,5 +1,5 @@
 /** Splits the rendered pages into the documents ("rows") of the site's full-text index, such as sections, rules and table rows. */
-import { chapters } from '../film/chapters/index.js'
+import { chapters } from '../animation/chapters/index.js'
 import { programLinks, type SitePage, sitePages } from '../site-pages.js'
 
 export interface SearchRow {
@@ -38,7 +38,7 @@ export function searchRows(site: ReadonlyMap<string, string>): readonly SearchRo
   const home = { name: 'index.html', title: 'zoospec', group: 'guides' } as const
   return [
     ...[...sitePages, home].flatMap((page) => pageRows(page, site.get(page.name)!, drawn)),
-    ...filmRows(),
+    ...animationRows(),
     ...programLinks.map(({ address, title, about }): SearchRow => ({
       kind: 'section',
       group: 'guides',
@@ -132,7 +132,7 @@ function pageRows(
   return rows
 }
 
-const filmRows = (): readonly SearchRow[] =>
+const animationRows = (): readonly SearchRow[] =>
   chapters.map(({ id, title, tell }) => ({
     kind: 'film',
     group: 'basics',

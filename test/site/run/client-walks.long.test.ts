@@ -1,4 +1,4 @@
-/** Random walks of the posters of sessions and access control, repeated on the spec's service. */
+/** Random walks of the full diagrams of sessions and access control, repeated on the spec's service. */
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
@@ -118,7 +118,7 @@ function accessRequest({ offer: { event }, text }: Move): Request {
 
 const asSet = (ids: readonly Id[]) => new Set(ids.map(({ scheme, id }) => `${scheme}:${id}`))
 
-function observeAccess({ start, poster }: Run) {
+function observeAccess({ start, fullDiagram }: Run) {
   const { identities, settings } = start.snapshots[0]!.context as AclContext
   const server = new RunningService({ ...settings, superUsers: ['admin'] })
   const client = new ServiceClient(server, identities.slice(1))
@@ -139,7 +139,7 @@ function observeAccess({ start, poster }: Run) {
     putAcl('/app/config', start.world)
     const err = client.ask(accessRequest(move), user && { token: null, identity: user.id })
     assert.ok((errors[reachedBy(move)] ?? [ErrorCode.Ok]).includes(err), `the service answers ${err}`)
-    if (poster === 'identities' && client.isConnected)
+    if (fullDiagram === 'identities' && client.isConnected)
       assert.deepEqual(
         asSet((move.after.snapshots[0]!.context as AclContext).identities),
         asSet(server.state.connections.get(client.connection)!.identities),
@@ -147,7 +147,7 @@ function observeAccess({ start, poster }: Run) {
   }
 }
 
-for (const [poster, observe] of Object.entries({
+for (const [fullDiagram, observe] of Object.entries({
   session: observeSession,
   keeperState: observeKeeperState,
   localSession: observeLocalSession,
@@ -155,6 +155,6 @@ for (const [poster, observe] of Object.entries({
   identities: observeAccess,
   acl: observeAccess,
 }))
-  test(`${poster}: the service allows each step of a random walk, with the same result`, (t) => {
-    t.notThrows(() => checkWalks(poster, observe))
+  test(`${fullDiagram}: the service allows each step of a random walk, with the same result`, (t) => {
+    t.notThrows(() => checkWalks(fullDiagram, observe))
   })

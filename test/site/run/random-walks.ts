@@ -1,4 +1,4 @@
-/** Random walks of a running poster, from each of its situations. */
+/** Random walks of a running full diagram, from each of its situations. */
 import fc from 'fast-check'
 import { choicesAmong } from '../../../src/site/run/choices.js'
 import { type Move, movesFrom } from '../../../src/site/run/moves.js'
@@ -10,21 +10,21 @@ const isLast = ({ after }: Move): boolean => after.snapshots.some(({ status }) =
 
 /** @param observe makes a walk's observer, which throws at a wrong move */
 export function checkWalks(
-  poster: string,
+  fullDiagram: string,
   observe: (run: Run) => (move: Move) => void,
   maxLength = 12,
 ): void {
-  const runnablePoster = runnables.get(poster)!
-  const starts = Object.keys(runnablePoster.situations).map((situation) => beginRun(poster, situation))
+  const runnableDiagram = runnables.get(fullDiagram)!
+  const starts = Object.keys(runnableDiagram.situations).map((situation) => beginRun(fullDiagram, situation))
   const picks = fc.array(fc.nat(9999), { minLength: 1, maxLength, size: 'max' })
   const walk = (start: number, picked: readonly number[]) => {
     const path: Move[] = []
     const run = { ...starts[start]!, path }
     const check = observe(run)
     for (const [at, pick] of picked.entries()) {
-      const possible = movesFrom(runnablePoster, stateAfter(run))
+      const possible = movesFrom(runnableDiagram, stateAfter(run))
       // The main choices lead deeper, so they count three times.
-      const main = choicesAmong(runnablePoster, possible).main.flatMap(({ move }) => move ?? [])
+      const main = choicesAmong(runnableDiagram, possible).main.flatMap(({ move }) => move ?? [])
       const all = [...possible, ...main, ...main]
       // Most walks would end after a few steps otherwise.
       const moves = at >= picked.length - 2 || all.every(isLast) ? all : all.filter((move) => !isLast(move))

@@ -1,4 +1,4 @@
-/** The service has no election and no broadcast, so random walks of their posters are checked against their invariants. */
+/** The service has no election and no broadcast, so random walks of their full diagrams are checked against their invariants. */
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'

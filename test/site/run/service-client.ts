@@ -1,4 +1,4 @@
-/** Clients of the spec's service, for walks that do what the labels of a running poster say. */
+/** Clients of the spec's service, for walks that do what the labels of a running full diagram say. */
 import type { Finding, ServiceEvent, ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { service } from '../../../spec/service/standard-service.js'

@@ -1,4 +1,4 @@
-/** Goals, choices, clicks and quoted rules of the posters that run. */
+/** Goals, choices, clicks and quoted rules of the full diagrams that run. */
 // runner: computes
 import test from 'ava'
 import { choicesAmong, clickOn } from '../../../src/site/run/choices.js'
@@ -11,13 +11,13 @@ import { runnables } from '../../../src/site/run/runnables.js'
 function open(address: string) {
   const run = readRun(`#poster=${address}`)
   if (run.remark !== undefined) throw new Error(run.remark)
-  const runnable = runnables.get(run.poster)!
+  const runnable = runnables.get(run.fullDiagram)!
   return { run, runnable, moves: movesFrom(runnable, stateAfter(run)) }
 }
 
-for (const [poster, runnable] of runnables)
-  test(`${poster}: the first choice is possible at the start, and the paths to the goals pass every choice`, (t) => {
-    const run = beginRun(poster)
+for (const [fullDiagram, runnable] of runnables)
+  test(`${fullDiagram}: the first choice is possible at the start, and the paths to the goals pass every choice`, (t) => {
+    const run = beginRun(fullDiagram)
     const missing = new Set(runnable.choices)
     t.truthy(choicesAmong(runnable, movesFrom(runnable, run.start)).main[0]!.move)
     t.true([2, 3].includes(runnable.goals.length))

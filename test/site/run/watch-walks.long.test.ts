@@ -1,4 +1,4 @@
-/** The spec's service does what the labels of the watch posters say, and must notify the client as their panel says. */
+/** The spec's service does what the labels of the watch full diagrams say, and must notify the client as their panel says. */
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
@@ -66,8 +66,8 @@ function parseRequest(label: string, zxid: bigint): Request {
   return { op: 'closeSession' }
 }
 
-function observeWatches(poster: string) {
-  const server = new RunningService({ keepsWatchesByMode: poster !== 'watcher' })
+function observeWatches(fullDiagram: string) {
+  const server = new RunningService({ keepsWatchesByMode: fullDiagram !== 'watcher' })
   const [client, writer] = [new ServiceClient(server), new ServiceClient(server)]
   const write = (label: string) => {
     for (const request of writes[label]!) assert.equal(writer.ask(request), ErrorCode.Ok, label)
@@ -90,7 +90,7 @@ function observeWatches(poster: string) {
   writer.connect()
   write('create /app')
   return (move: Move) => {
-    const { title, lines } = describeStep(runnables.get(poster)!, move)
+    const { title, lines } = describeStep(runnables.get(fullDiagram)!, move)
     const errors = title.split(', then ').map((label) => perform(label, move))
     const notified = server.outputs.splice(0).flatMap((output) => {
       if (output.type !== 'notification') return []
@@ -111,7 +111,7 @@ function observeWatches(poster: string) {
   }
 }
 
-for (const poster of ['watchLife', 'watches', 'watcher'])
-  test(`${poster}: the service allows each step of a random walk, with the same notifications`, (t) => {
-    t.notThrows(() => checkWalks(poster, () => observeWatches(poster)))
+for (const fullDiagram of ['watchLife', 'watches', 'watcher'])
+  test(`${fullDiagram}: the service allows each step of a random walk, with the same notifications`, (t) => {
+    t.notThrows(() => checkWalks(fullDiagram, () => observeWatches(fullDiagram)))
   })

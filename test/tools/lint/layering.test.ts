@@ -104,7 +104,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
   ['src/client/new.ts', 'export const it = (a: Buffer, b: Buffer) => a.equals(b)\n', /equalBytes/],
   ['src/client/new.ts', 'export const it = Buffer.compare\n', /equalBytes/],
   ['src/client/new.ts', "const a = Buffer.alloc(4)\nexport const it = () => a.write('a')\n", /outsideHeap/],
-  ['src/site/film/new.ts', use('../browser/page.js'), /stands before src\/site\/browser/],
+  ['src/site/animation/new.ts', use('../browser/page.js'), /stands before src\/site\/browser/],
   ['src/site/browser/new.tsx', use('./back.js'), /circle: .*new.tsx -> .*back.tsx -> /],
   ['tools/check/new.ts', 'export const it = await 1\n', /await-thenable/],
   [

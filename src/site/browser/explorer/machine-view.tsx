@@ -1,18 +1,18 @@
-/** The state explorer's diagram ("poster") of a server, client or session, with the active state and the last transition highlighted. */
+/** The state explorer's diagram of a server, client or session, with the active state and the last transition highlighted. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { stateId } from '../../../diagram/poster/poster-marks.js'
-import { clientsIn, findTaken, type RunningMachine, runningIn } from '../../run/model-posters.js'
+import { stateId } from '../../../diagram/full/diagram-marks.js'
+import { clientsIn, findTaken, type RunningMachine, runningIn } from '../../run/model-diagrams.js'
 import { enlarge } from '../enlarge-drawing.js'
-import { lightUp, usePoster } from '../lit-poster.js'
+import { lightUp, useFullDiagram } from '../lit-diagram.js'
 import { pictureAt, type WalkedPath } from './walked-path.js'
 
-const posterOf = (machine: string): string =>
+const fullDiagramOf = (machine: string): string =>
   machine === 'leader' || machine === 'follower' ? 'leader-and-follower' : machine
 
-export function hasPoster(machine: string): boolean {
-  const posters =
+export function hasFullDiagram(machine: string): boolean {
+  const fullDiagrams =
     document.querySelector<HTMLElement>('[data-diagrams]')?.dataset['diagrams']?.split(' ') ?? []
-  return posters.includes(posterOf(machine))
+  return fullDiagrams.includes(fullDiagramOf(machine))
 }
 
 /** Shows the machine that took step `at` of the path `walked`, unless the reader has chosen another. */
@@ -35,7 +35,7 @@ export function MachineView({ walked, at }: { walked: WalkedPath; at: number }) 
           </select>
         </label>
       )}
-      <MachinePoster {...shown} taken={shown === actor ? taken : []} />
+      <MachineDiagram {...shown} taken={shown === actor ? taken : []} />
     </section>
   )
 }
@@ -48,7 +48,7 @@ function machinesAt(path: WalkedPath, at: number) {
   const runningAt = (index: number) => {
     const picture = pictureAt(path, index)
     const all = picture === null ? runningIn(model, states[index], taken) : clientsIn(picture)
-    return all.filter(({ machine }) => hasPoster(machine))
+    return all.filter(({ machine }) => hasFullDiagram(machine))
   }
   const [before, running] = [runningAt(Math.max(0, at - 1)), runningAt(at)]
   const moved = running.filter((each, index) => each.states.join() !== before[index]?.states.join())
@@ -69,31 +69,31 @@ function centerLit(frame: HTMLElement): void {
   )
 }
 
-export function MachinePoster({
+export function MachineDiagram({
   name,
   machine,
   states,
   taken = [],
 }: RunningMachine & { readonly taken?: readonly string[] }) {
   const holder = useRef<HTMLDivElement>(null)
-  const poster = usePoster(holder, `poster-${posterOf(machine)}.svg`)
+  const fullDiagram = useFullDiagram(holder, `poster-${fullDiagramOf(machine)}.svg`)
   useLayoutEffect(() => {
-    if (poster === null) return
+    if (fullDiagram === null) return
     lightUp(
-      poster,
+      fullDiagram,
       states.map((path) => stateId(machine, path)),
       taken,
     )
     centerLit(holder.current!)
-  }, [poster, machine, states.join(), taken.join()])
+  }, [fullDiagram, machine, states.join(), taken.join()])
   return (
     <figure class="lit">
       <figcaption>
         {name}{' '}
         <button
           aria-label={`${name}, larger`}
-          disabled={poster === null}
-          onClick={() => enlarge(poster!, name)}
+          disabled={fullDiagram === null}
+          onClick={() => enlarge(fullDiagram!, name)}
         >
           Larger
         </button>

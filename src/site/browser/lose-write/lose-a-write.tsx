@@ -2,8 +2,8 @@
 import { render } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Counterexample } from '../../../check/model/counterexample.js'
-import { counterexampleStory } from '../../film/opened/counterexample-story.js'
-import { Player } from '../../film/player.js'
+import { counterexampleStory } from '../../animation/opened/counterexample-story.js'
+import { Player } from '../../animation/player.js'
 import type { CheckAnswer } from '../explorer/check-request.js'
 import { variants } from '../explorer/shipped-variants.js'
 import { useCheck } from '../explorer/use-check.js'
@@ -17,7 +17,7 @@ function LoseWritePage({ first }: { readonly first: string | null }) {
   const [player, setPlayer] = useState<Player | null>(null)
   const play = (found: Counterexample): void => {
     const shown = new Player(counterexampleStory(found, variants.get(variant ?? '')))
-    // The film begins where the client writes.
+    // The animation begins where the client writes.
     if (found.opening !== undefined) shown.toScene(1)
     setPlayer(shown)
   }

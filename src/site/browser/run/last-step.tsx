@@ -4,7 +4,7 @@ import { isOurs } from '../../../base/rules/apache-marks.js'
 import { citedBy } from '../../../diagram/cited-clauses.js'
 import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
-import type { RunnablePoster } from '../../run/runnable.js'
+import type { RunnableDiagram } from '../../run/runnable.js'
 import { Mark, RuleLink } from '../explorer/rule-links.js'
 import { pageOfRule } from '../follow-arrows.js'
 import { marks } from '../step-marks.js'
@@ -14,7 +14,7 @@ export function LastStep({
   move,
   isGoal,
 }: {
-  runnable: RunnablePoster
+  runnable: RunnableDiagram
   move: Move
   isGoal: boolean
 }) {

@@ -3,14 +3,14 @@ import { useRef } from 'preact/hooks'
 import { choicesAmong } from '../../run/choices.js'
 import { titleOf } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
-import type { RunnablePoster } from '../../run/runnable.js'
+import type { RunnableDiagram } from '../../run/runnable.js'
 
 export interface MovesProps {
   readonly moves: readonly Move[]
   take(move: Move): void
 }
 
-export function NextSteps({ runnable, moves, take }: MovesProps & { runnable: RunnablePoster }) {
+export function NextSteps({ runnable, moves, take }: MovesProps & { runnable: RunnableDiagram }) {
   const summary = useRef<HTMLElement>(null)
   const { main, others } = choicesAmong(runnable, moves)
   const takeOther = (move: Move) => {

@@ -1,11 +1,11 @@
 /** The page of an interactive state diagram: the reader sends events to a machine of the spec, and sees its state, variables and goals to reach. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { broadcastPair } from '../../../diagram/poster/broadcast-rows.js'
-import { inWords } from '../../../diagram/poster/phrases.js'
+import { broadcastPair } from '../../../diagram/full/broadcast-rows.js'
+import { inWords } from '../../../diagram/full/phrases.js'
 import { hasReached } from '../../run/goals.js'
 import { activeStates, type Move, movesFrom } from '../../run/moves.js'
 import { beginRun, type Run, stateAfter } from '../../run/run-address.js'
-import type { RunnablePoster, RunState } from '../../run/runnable.js'
+import type { RunnableDiagram, RunState } from '../../run/runnable.js'
 import { runnables } from '../../run/runnables.js'
 import { Changing } from '../explorer/state-view.js'
 import { LastStep } from './last-step.js'
@@ -16,12 +16,12 @@ import { type RunControls, useRun } from './use-run.js'
 export function RunPage() {
   const controls = useRun()
   const { run, show } = controls
-  const { poster, situation, start, path, remark } = run
-  const runnablePoster = runnables.get(poster)!
+  const { fullDiagram, situation, start, path, remark } = run
+  const runnableDiagram = runnables.get(fullDiagram)!
   const state = stateAfter(run)
   const before = path.at(-1)?.before ?? start
-  const moves = useMemo(() => movesFrom(runnablePoster, state), [state])
-  const walk = (next: readonly Move[]) => show({ poster, situation, start, path: next })
+  const moves = useMemo(() => movesFrom(runnableDiagram, state), [state])
+  const walk = (next: readonly Move[]) => show({ fullDiagram, situation, start, path: next })
   const take = (move: Move) => walk([...path, move])
   const last = path.at(-1)
   const lastStep = useRef<HTMLDivElement>(null)
@@ -34,7 +34,7 @@ export function RunPage() {
       <div class="tools run-tools">
         <h1>Run a diagram</h1>
         <RunForm run={run} show={show} />
-        <a href={`${runnablePoster.subsystem}.html`}>Its rules</a>
+        <a href={`${runnableDiagram.subsystem}.html`}>Its rules</a>
       </div>
       {remark !== undefined && (
         <p class="remark" role="alert">
@@ -43,18 +43,18 @@ export function RunPage() {
       )}
       <div class="run">
         <div class="run-stage">
-          <RunStage key={poster} run={run} before={before} moves={moves} take={take} />
+          <RunStage key={fullDiagram} run={run} before={before} moves={moves} take={take} />
           <div class="last-step" ref={lastStep} aria-live="polite" tabIndex={0}>
             {last === undefined ? (
               <p>
                 <b>Choose a step, or click a phrase in a blue frame.</b> The yellow state is active.{' '}
-                {runnablePoster.hint}
+                {runnableDiagram.hint}
               </p>
             ) : (
               <LastStep
-                runnable={runnablePoster}
+                runnable={runnableDiagram}
                 move={last}
-                isGoal={runnablePoster.goals.some(
+                isGoal={runnableDiagram.goals.some(
                   (goal) => path.find((move) => goal.isReachedBy(move)) === last,
                 )}
               />
@@ -74,8 +74,8 @@ export function RunPage() {
               </button>
             </span>
           </div>
-          <NextSteps runnable={runnablePoster} moves={moves} take={take} />
-          <Variables runnable={runnablePoster} state={state} before={before} />
+          <NextSteps runnable={runnableDiagram} moves={moves} take={take} />
+          <Variables runnable={runnableDiagram} state={state} before={before} />
         </section>
       </div>
     </>
@@ -86,7 +86,7 @@ const Goals = ({ run, playing, show, play }: RunControls) => (
   <div class="goals">
     <h2>Goals</h2>
     <ul>
-      {runnables.get(run.poster)!.goals.map((goal) => {
+      {runnables.get(run.fullDiagram)!.goals.map((goal) => {
         const verb = goal === playing ? 'Stop' : 'Play'
         const isReached = hasReached(run, goal)
         return (
@@ -108,12 +108,12 @@ const Goals = ({ run, playing, show, play }: RunControls) => (
 )
 
 function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
-  const situations = Object.entries(runnables.get(run.poster)!.situations)
+  const situations = Object.entries(runnables.get(run.fullDiagram)!.situations)
   return (
     <>
       <select
         aria-label="State diagram"
-        value={run.poster}
+        value={run.fullDiagram}
         onChange={({ currentTarget }) => show(beginRun(currentTarget.value))}
       >
         {[...runnables].map(([name, { machines, subsystem }]) => (
@@ -128,7 +128,7 @@ function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
           Situation
           <select
             value={run.situation}
-            onChange={({ currentTarget }) => show(beginRun(run.poster, currentTarget.value))}
+            onChange={({ currentTarget }) => show(beginRun(run.fullDiagram, currentTarget.value))}
           >
             {situations.map(([name, { text }]) => (
               <option value={name}>{text}</option>
@@ -152,7 +152,7 @@ function Variables({
   state,
   before,
 }: {
-  runnable: RunnablePoster
+  runnable: RunnableDiagram
   state: RunState
   before: RunState
 }) {

@@ -1,4 +1,4 @@
-/** The diagram area of `run-page.tsx`: the one-slide overview if there is one, or the full diagram ("poster") with zoom. */
+/** The diagram area of `run-page.tsx`: the one-slide overview if there is one, or the full diagram with zoom. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { type Shape, showsState } from '../../../diagram/overview/overview.js'
 import { overviewFile, overviews } from '../../../diagram/overview/overviews.js'
@@ -7,23 +7,23 @@ import { activeStates } from '../../run/moves.js'
 import { type Run, stateAfter } from '../../run/run-address.js'
 import type { RunState } from '../../run/runnable.js'
 import { runnables } from '../../run/runnables.js'
-import { ClickablePoster, type Zoom } from './clickable-poster.js'
+import { ClickableDiagram, type Zoom } from './clickable-diagram.js'
 import type { MovesProps } from './next-steps.js'
 
 const zoomStep = 1.25
 const [minWidth, maxWidth] = [200, 4000]
 
 export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; before: RunState }) {
-  const poster = runnables.get(run.poster)!
+  const fullDiagram = runnables.get(run.fullDiagram)!
   const state = stateAfter(run)
   const active = activeStates(state)
   const shape = useShape()
-  const [wantsPoster, setWantsPoster] = useState(false)
+  const [wantsFullDiagram, setWantsFullDiagram] = useState(false)
   const [zoom, setZoom] = useState<Zoom>('legible')
-  const layout = overviews.get(run.poster)
+  const layout = overviews.get(run.fullDiagram)
   const fitsOverview = layout !== undefined && active.every((id) => showsState(layout, id))
-  const isOverview = fitsOverview && !wantsPoster
-  const file = isOverview ? overviewFile(run.poster, shape) : `poster-${run.poster}.svg`
+  const isOverview = fitsOverview && !wantsFullDiagram
+  const file = isOverview ? overviewFile(run.fullDiagram, shape) : `poster-${run.fullDiagram}.svg`
   const zoomBy = (factor: number) => {
     const drawing = document.querySelector<SVGSVGElement>('.running svg')
     if (drawing === null) return
@@ -35,7 +35,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
     <>
       <div class="stage-tools">
         {fitsOverview && (
-          <button onClick={() => setWantsPoster(isOverview)}>
+          <button onClick={() => setWantsFullDiagram(isOverview)}>
             {isOverview ? 'Full diagram' : 'Overview'}
           </button>
         )}
@@ -51,9 +51,9 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
           </>
         )}
         {layout !== undefined && !fitsOverview && <span>The overview omits this state.</span>}
-        {poster.packets && <Packets queues={poster.packets(state)} moves={moves} take={take} />}
+        {fullDiagram.packets && <Packets queues={fullDiagram.packets(state)} moves={moves} take={take} />}
       </div>
-      <ClickablePoster
+      <ClickableDiagram
         key={file}
         file={file}
         zoom={isOverview ? 'fit' : zoom}
@@ -62,7 +62,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
         last={run.path.at(-1)}
         moves={moves}
         take={take}
-        explain={(ids) => explainDimmed(poster, state, moves, ids)}
+        explain={(ids) => explainDimmed(fullDiagram, state, moves, ids)}
       />
     </>
   )

@@ -30,9 +30,13 @@ export function useRun(): RunControls {
     history.replaceState(null, '', writeRun(next.run))
     setShown(next)
   }
-  const advance = ({ poster, situation, start, path }: Run, goal: Goal, [move, ...moves]: readonly Move[]) =>
+  const advance = (
+    { fullDiagram, situation, start, path }: Run,
+    goal: Goal,
+    [move, ...moves]: readonly Move[],
+  ) =>
     update({
-      run: { poster, situation, start, path: [...path, move!] },
+      run: { fullDiagram, situation, start, path: [...path, move!] },
       ...(moves.length > 0 && { plan: { goal, moves } }),
     })
   useLayoutEffect(() => {

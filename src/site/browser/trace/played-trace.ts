@@ -7,7 +7,7 @@ import { Coverage, type MemberSubsystem } from '../../../compare/traces/rule-cov
 import { TraceValidator } from '../../../compare/traces/validate-trace.js'
 import { TraceFormatError } from '../../../server/trace/trace-codec.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
-import { filmed, Highlights } from '../../film/opened/highlights.js'
+import { animated, Highlights } from '../../animation/opened/highlights.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 
 /** The part of the spec's state that is shown. Trees are large, and each write makes a new one, so only their size is kept. */
@@ -60,7 +60,7 @@ export function playTrace(text: string): PlayedTrace {
         rules: taken.take(),
         state,
         before: latest.get(event.server),
-        tree: events.length < filmed || isHighlight ? tree : undefined,
+        tree: events.length < animated || isHighlight ? tree : undefined,
       })
       latest.set(event.server, state)
       if (rejection !== undefined) return { events, rejection, unread: null }

@@ -1,8 +1,8 @@
 /** The animation's panel for the selected server or client: its commands, and its state machine. */
-import type { AvailableCommand } from '../../film/film-maker.js'
-import type { Picture, Place } from '../../film/picture.js'
-import { hasPoster, MachinePoster } from '../explorer/machine-view.js'
-import { roleText } from '../../film/role-text.js'
+import type { AvailableCommand } from '../../animation/animator.js'
+import type { Picture, Place } from '../../animation/picture.js'
+import { hasFullDiagram, MachineDiagram } from '../explorer/machine-view.js'
+import { roleText } from '../../animation/role-text.js'
 
 interface DetailsProps {
   readonly picture: Picture
@@ -43,10 +43,10 @@ export function Details({ picture, selected, doable, act }: DetailsProps) {
           </button>
         ))}
       </div>
-      {server !== undefined && hasPoster(server.machine) && (
+      {server !== undefined && hasFullDiagram(server.machine) && (
         <details>
           <summary>{`Its state machine: ${server.machine}, ${server.state}`}</summary>
-          <MachinePoster
+          <MachineDiagram
             name={`${server.machine}, ${server.state}`}
             machine={server.machine}
             states={[server.state]}

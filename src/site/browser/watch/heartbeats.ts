@@ -1,6 +1,6 @@
 /** Animates the heartbeats between leaders and followers, and the countdown of a server that misses them. */
-import { type Layout, isCutOff, type Point } from '../../film/layout.js'
-import type { Picture } from '../../film/picture.js'
+import { type Layout, isCutOff, type Point } from '../../animation/layout.js'
+import type { Picture } from '../../animation/picture.js'
 
 /** Seconds between two heartbeats, and for one trip from server to server. */
 const interval = 1.8

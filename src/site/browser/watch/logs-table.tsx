@@ -1,6 +1,6 @@
 /** All servers' logs side by side: their epochs, and where each write is. */
-import { lostWrites } from '../../film/lost-writes.js'
-import type { LogEntry, Picture, ServerPicture } from '../../film/picture.js'
+import { lostWrites } from '../../animation/lost-writes.js'
+import type { LogEntry, Picture, ServerPicture } from '../../animation/picture.js'
 
 /** The writes that fit. The newest are shown. */
 const maxWrites = 6

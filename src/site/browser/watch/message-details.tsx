@@ -1,5 +1,5 @@
 /** The selected message: what it asks for, and its fields. */
-import type { Flight, Picture, Place } from '../../film/picture.js'
+import type { Flight, Picture, Place } from '../../animation/picture.js'
 
 interface MessageDetailsProps {
   readonly message: Flight

@@ -1,6 +1,6 @@
 /** Positions the messages in transit on each animation frame, directly in the DOM, without a Preact render. */
-import { isBlocked, isStuck, type Layout, positionOf, progressOf, waitsAt } from '../../film/layout.js'
-import type { Flight, Picture } from '../../film/picture.js'
+import { isBlocked, isStuck, type Layout, positionOf, progressOf, waitsAt } from '../../animation/layout.js'
+import type { Flight, Picture } from '../../animation/picture.js'
 
 /** Users who prefer reduced motion see each message half way. */
 const isStill = matchMedia('(prefers-reduced-motion: reduce)')

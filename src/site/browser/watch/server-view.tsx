@@ -1,7 +1,7 @@
 /** The SVG component for one server in the animation: its number, its role and its log. */
-import type { Point } from '../../film/layout.js'
-import type { LogEntry, ServerPicture } from '../../film/picture.js'
-import { roleText } from '../../film/role-text.js'
+import type { Point } from '../../animation/layout.js'
+import type { LogEntry, ServerPicture } from '../../animation/picture.js'
+import { roleText } from '../../animation/role-text.js'
 import { pressable } from './pressable.js'
 
 interface ServerProps {

@@ -1,7 +1,14 @@
 /** The SVG scene of the animation: servers in a ring, their links, clients and messages. `moving-messages.ts` moves the messages. */
-import { besideServer, clientWidth, isCutOff, type Layout, type Point, pointOf } from '../../film/layout.js'
-import type { AvailableCommand } from '../../film/film-maker.js'
-import type { ClientPicture, Flight, Frame, Picture, Place } from '../../film/picture.js'
+import {
+  besideServer,
+  clientWidth,
+  isCutOff,
+  type Layout,
+  type Point,
+  pointOf,
+} from '../../animation/layout.js'
+import type { AvailableCommand } from '../../animation/animator.js'
+import type { ClientPicture, Flight, Frame, Picture, Place } from '../../animation/picture.js'
 import { heartbeatsOf } from './heartbeats.js'
 import { pressable } from './pressable.js'
 import { ServerView } from './server-view.js'

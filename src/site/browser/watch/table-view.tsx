@@ -1,7 +1,7 @@
 /** The centre of the animation's ring of servers (the "table"): shows the committed writes, or the tree that clients share. */
-import type { Layout } from '../../film/layout.js'
-import { lostWrites } from '../../film/lost-writes.js'
-import type { Picture, Znode } from '../../film/picture.js'
+import type { Layout } from '../../animation/layout.js'
+import { lostWrites } from '../../animation/lost-writes.js'
+import type { Picture, Znode } from '../../animation/picture.js'
 
 interface TableProps {
   readonly picture: Picture

@@ -1,6 +1,6 @@
 /** The controls: play, step back, step forward, and a slider with a mark for each scene. */
 import type { Ref } from 'preact'
-import type { Player } from '../../film/player.js'
+import type { Player } from '../../animation/player.js'
 
 interface TimeLineProps {
   readonly player: Player

@@ -1,6 +1,6 @@
 /** A Preact hook with the animation loop: advances the `Player` on each frame, and renders the page again after a step. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { Player } from '../../film/player.js'
+import type { Player } from '../../animation/player.js'
 
 /** How long a lost message stays visible, in seconds. */
 export const fading = 0.35

@@ -1,26 +1,26 @@
-/** Deep links for the animations ("films"): encodes the chapter or file, the time and the user's commands in the URL, and restores them. */
-import { chapters } from '../../film/chapters/index.js'
-import { committedWrite } from '../../film/chapters/writes.js'
-import type { Story } from '../../film/chapters/chapter.js'
-import { type Intervention, Player } from '../../film/player.js'
-import { counterexampleStory } from '../../film/opened/counterexample-story.js'
-import { isPostmortem, postmortemStory } from '../../film/opened/postmortem-story.js'
-import { scenarioStory } from '../../film/opened/scenario-story.js'
-import { traceStory } from '../../film/opened/trace-story.js'
+/** Deep links for the animations: encodes the chapter or file, the time and the user's commands in the URL, and restores them. */
+import { chapters } from '../../animation/chapters/index.js'
+import { committedWrite } from '../../animation/chapters/writes.js'
+import type { Story } from '../../animation/chapters/chapter.js'
+import { type Intervention, Player } from '../../animation/player.js'
+import { counterexampleStory } from '../../animation/opened/counterexample-story.js'
+import { isPostmortem, postmortemStory } from '../../animation/opened/postmortem-story.js'
+import { scenarioStory } from '../../animation/opened/scenario-story.js'
+import { traceStory } from '../../animation/opened/trace-story.js'
 import { openServed } from '../explorer/open-file.js'
 import { loadVariant } from '../explorer/own-variant.js'
 import { variants } from '../explorer/shipped-variants.js'
 
 /** A chapter, or a file of the site. */
-export interface CurrentFilm {
+export interface CurrentAnimation {
   readonly source: { readonly chapter: string } | { readonly file: string }
   readonly player: Player
-  /** Whether it greets a visitor who has chosen no film. */
+  /** Whether it greets a visitor who has chosen no animation. */
   readonly isOpening?: boolean
 }
 
 /** `#chapter=write&at=7.5`, then `&did=3:crash 1;6.2:write 3`, and `&plays=yes` while it plays. */
-export function writeWatched({ source, player }: CurrentFilm): string {
+export function writeWatched({ source, player }: CurrentAnimation): string {
   const { intervention, time } = player
   const fields = new URLSearchParams(source)
   if (intervention !== null) {
@@ -33,22 +33,22 @@ export function writeWatched({ source, player }: CurrentFilm): string {
 }
 
 /** Links of the guides have `&scene=2` instead of a moment. Ignores invalid fields. Throws an Error for a file that can't be opened. */
-export async function readWatched(hash: string): Promise<CurrentFilm> {
+export async function readWatched(hash: string): Promise<CurrentAnimation> {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const file = fields.get('file')
   if (file !== null) {
     const story = await openStory(file, fields.get('variant'))
     return { source: { file }, player: playerAt(story, () => story, fields) }
   }
-  if (!fields.has('chapter') && !fields.has('at')) return openingFilm()
+  if (!fields.has('chapter') && !fields.has('at')) return openingAnimation()
   const chapter = chapters.find(({ id }) => id === fields.get('chapter')) ?? chapters[0]!
   return { source: { chapter: chapter.id }, player: playerAt(chapter.tell(), chapter.tell, fields) }
 }
 
 /** A visitor first sees a working ensemble in the middle of a write. It stands still for those who prefer reduced motion. */
-function openingFilm(): CurrentFilm {
+function openingAnimation(): CurrentAnimation {
   const player = new Player(committedWrite.tell())
-  const { sentAt, endsAt = sentAt } = player.story.maker.film.flights.find(({ label }) =>
+  const { sentAt, endsAt = sentAt } = player.story.maker.animation.flights.find(({ label }) =>
     label.startsWith('PROPOSAL'),
   )!
   player.seek(sentAt + (endsAt - sentAt) / 3)

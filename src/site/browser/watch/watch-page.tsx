@@ -1,10 +1,10 @@
-/** The player page for the animations ("films") of ZooKeeper, in which users can intervene, for example by crashing a server. */
+/** The player page for the animations of ZooKeeper, in which users can intervene, for example by crashing a server. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { layoutOf } from '../../film/layout.js'
-import type { Place, Frame } from '../../film/picture.js'
-import type { Player } from '../../film/player.js'
+import { layoutOf } from '../../animation/layout.js'
+import type { Place, Frame } from '../../animation/picture.js'
+import type { Player } from '../../animation/player.js'
 import { RecipeView } from '../recipe/recipe-view.js'
-import type { AvailableCommand } from '../../film/film-maker.js'
+import type { AvailableCommand } from '../../animation/animator.js'
 import { AllowedList } from '../explorer/allowed-list.js'
 import { RuleLinks } from '../explorer/rule-links.js'
 import { useArrowKeys } from '../explorer/arrow-keys.js'
@@ -19,7 +19,7 @@ import { fading, usePlayer } from './use-player.js'
 
 interface WatchProps {
   readonly player: Player
-  /** The opening film shows its steps, logs and legend only once the visitor uses it. */
+  /** The opening animation shows its steps, logs and legend only once the visitor uses it. */
   readonly isOpening?: boolean
   /** Keeps the address of the moment that is shown. */
   keep(): void
@@ -46,7 +46,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const { frame } = player
   const clients = Math.max(...player.frames.map(({ picture }) => picture.clients.length))
   const servers = frame.picture.servers.length
-  // The page scrolls to a new film before it is measured, so the estimate must have the right height.
+  // The page scrolls to a new animation before it is measured, so the estimate must have the right height.
   const [size, setSize] = useState(stageSize(Math.min(760, innerWidth - 32), servers))
   const hasTree = frame.picture.tree !== undefined
   const layout = useMemo(
@@ -70,23 +70,23 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     setUsed(true)
     redraw()
     keep()
-    // On a phone, the whole film is on the screen while it is used.
-    if (layout.isNarrow) revealFilm(box.current!)
+    // On a phone, the whole animation is on the screen while it is used.
+    if (layout.isNarrow) revealAnimation(box.current!)
   }
-  // A shared address opens at its moment, with the film on the screen.
+  // A shared address opens at its moment, with the animation on the screen.
   useLayoutEffect(() => {
-    if (layout.isNarrow && isShared && player.time > 0) revealFilm(box.current!)
+    if (layout.isNarrow && isShared && player.time > 0) revealAnimation(box.current!)
   }, [player, layout.isNarrow])
-  // A step can make the film taller. If its caption was on the screen before, it stays there.
+  // A step can make the animation taller. If its caption was on the screen before, it stays there.
   const wasRevealed = layout.isNarrow && box.current !== null && !isCut(box.current)
   useLayoutEffect(() => {
-    if (wasRevealed && hasDetails) revealFilm(box.current!)
+    if (wasRevealed && hasDetails) revealAnimation(box.current!)
   }, [player.at, player.isAtEnd, player.isPlaying])
-  // An address that is copied while the film plays links to the current caption.
+  // An address that is copied while the animation plays links to the current caption.
   useLayoutEffect(keep, [player.isPlaying, player.caption])
   // On a phone, the buttons of the server are on the screen, and the server too.
   useLayoutEffect(() => {
-    if (layout.isNarrow && selected !== null) revealFilm(box.current!)
+    if (layout.isNarrow && selected !== null) revealAnimation(box.current!)
   }, [selected])
   usePlayKeys(player, changed)
   const act = (command: string): void => {
@@ -96,7 +96,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const commands = useMemo(() => player.doable(), [player.frames, player.at])
   const choose = (chosen: StageSelection | null): void => {
     select(chosen)
-    // Selecting a message pauses the film, or the message would vanish before the user has read it.
+    // Selecting a message pauses the animation, or the message would vanish before the user has read it.
     if (chosen?.startsWith('message') !== true) return
     player.pause()
     changed()
@@ -207,7 +207,7 @@ const isCut = (stage: Element): boolean =>
   stage.closest('.film')!.getBoundingClientRect().bottom > innerHeight + 1
 
 /** Scrolls down to the scene's text, and further if the caption and the buttons are still below the screen. */
-function revealFilm(stage: Element): void {
+function revealAnimation(stage: Element): void {
   if (isCut(stage)) stage.closest('.watched')!.scrollIntoView()
   if (isCut(stage)) stage.closest('.film')!.scrollIntoView({ block: 'end' })
 }
@@ -233,7 +233,7 @@ interface NextStepsProps {
   act(command: string): void
 }
 
-/** The possible next steps of a recipe's clients. A click takes one, and ends the film's script. */
+/** The possible next steps of a recipe's clients. A click takes one, and ends the animation's script. */
 const NextSteps = ({ doable, act }: NextStepsProps) => (
   <section aria-label="Possible steps">
     <h2>Possible next steps</h2>

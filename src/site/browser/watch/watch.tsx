@@ -1,14 +1,14 @@
-/** The entry script of the page that plays the animations ("films"), with the list of chapters. */
+/** The entry script of the page that plays the animations, with the list of chapters. */
 import { render } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { chapters } from '../../film/chapters/index.js'
-import { Player } from '../../film/player.js'
+import { chapters } from '../../animation/chapters/index.js'
+import { Player } from '../../animation/player.js'
 import { keepAddress, onOtherAddress, onWayBack } from '../kept-addresses.js'
-import { readWatched, type CurrentFilm, writeWatched } from './watch-address.js'
+import { readWatched, type CurrentAnimation, writeWatched } from './watch-address.js'
 import { WatchPage } from './watch-page.js'
 import { scenarioSource } from '../../scenario-links.js'
 
-function Watch({ first }: { readonly first: CurrentFilm }) {
+function Watch({ first }: { readonly first: CurrentAnimation }) {
   const [watched, setWatched] = useState(first)
   useLayoutEffect(() => {
     const show = (): void => void readWatched(location.hash).then(setWatched)
@@ -16,7 +16,7 @@ function Watch({ first }: { readonly first: CurrentFilm }) {
     return onWayBack(show)
   }, [])
   const { source, isOpening = false } = watched
-  // A wide screen shows the list of chapters and the chosen film. If only one fits, it is the film.
+  // A wide screen shows the list of chapters and the chosen animation. If only one fits, it is the animation.
   useLayoutEffect(() => {
     if (isOpening || innerWidth <= 900) return
     for (const part of document.querySelectorAll('.chapter-list, .film'))

@@ -1,0 +1,345 @@
+/** Converts a recorded trace to an animation of the ensemble, for `trace-story.ts`: elections, roles, and packets between servers. */
+import type { TraceEvent } from '../../../server/trace/trace-event.js'
+import type { Animation, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '../picture.js'
+import type { ElectionInput, LeaderInput, LearnerInput } from '../../../server/trace/member-input.js'
+
+/** Seconds between two steps; real ones are too quick to see. */
+const gap = 0.45
+/** The longest pause between two steps. */
+const maxPause = 1.5
+
+/** The number of recent writes that a picture keeps for each server. */
+const kept = 40
+
+/** Events that repeat all the time. */
+const routine = ['HALF_TICK', 'PING', 'SYNC', 'REVALIDATE', 'ENSEMBLE', 'RECONFIGURED']
+const commits: readonly unknown[] = ['COMMIT', 'COMMITANDACTIVATE']
+const informs: readonly unknown[] = ['INFORM', 'INFORMANDACTIVATE']
+
+type MemberEvent = TraceEvent<'election' | 'learner' | 'leader'>
+type Fields = Readonly<Record<string, unknown>>
+
+interface Server {
+  readonly sid: number
+  role: ServerPicture['role']
+  leader: number | null
+  vote: string | null
+  epoch: number
+  isServing: boolean
+  log: LogEntry[]
+  machine: string
+  state: string
+  /** On a leader, the sid behind each connection. */
+  readonly learners: Map<number, number>
+}
+
+/**
+ * @param events of members of an ensemble, of one server or of several
+ * @param shown the events that the animation shows; the others only change the servers
+ */
+export function animationOfMembers(
+  events: readonly TraceEvent[],
+  shown: ReadonlySet<TraceEvent> = new Set(events),
+): Animation {
+  const turns = events
+    .filter((event): event is MemberEvent => ['election', 'learner', 'leader'].includes(event.subsystem))
+    .toSorted((a, b) => a.time - b.time)
+  const sids = [...new Set(turns.flatMap(membersOf))].sort((a, b) => a - b)
+  const servers = new Map(sids.map((sid) => [sid, newServer(sid)]))
+  const flights = new Flights(sids)
+  // Each write's label, by zxid: 1, 2, … in the order of appearance.
+  const writes = new Map<unknown, string>()
+  const frames: Frame[] = [frameOf(0, '', null, servers, writes)]
+  let last = turns[0]?.time ?? 0
+  for (const event of turns) {
+    const server = servers.get(Number(event.instance))!
+    const waited = Math.min((event.time - last) / 1000, maxPause)
+    last = event.time
+    const at = frames.at(-1)!.at + Math.max(gap, waited)
+    take(server, event, writes)
+    if (!shown.has(event)) continue
+    flights.follow(server, event, writes, at)
+    if (routine.includes(event.input.type)) continue
+    const text = sentenceOf(server.sid, event, writeOf(event.input, writes))
+    if (text !== null) frames.push(frameOf(at, text, sids.indexOf(server.sid), servers, writes))
+  }
+  return { frames, flights: flights.all }
+}
+
+/** The servers that an event names. */
+function membersOf({ instance, input }: MemberEvent): readonly number[] {
+  const hasMembers = input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED'
+  return [Number(instance), ...(hasMembers ? [...input.voters, ...input.observers] : [])]
+}
+
+const newServer = (sid: number): Server => ({
+  sid,
+  role: 'down',
+  leader: null,
+  vote: null,
+  epoch: 0,
+  isServing: false,
+  log: [],
+  machine: 'server',
+  state: 'down',
+  learners: new Map(),
+})
+
+/** Updates a server's displayed state by one event. `after` is its machine's new state, and `vars.sent` has the packets sent. */
+function take(
+  server: Server,
+  { subsystem, input, after = '', vars }: MemberEvent,
+  writes: Map<unknown, string>,
+): void {
+  const { type } = input
+  if (subsystem === 'election') {
+    const { vote } = (vars ?? {}) as { readonly vote?: { readonly leader: number } }
+    const isLooking = after.startsWith('looking')
+    server.vote = isLooking && vote !== undefined ? String(vote.leader) : null
+    if (isLooking)
+      Object.assign(server, {
+        role: 'looking',
+        leader: null,
+        isServing: false,
+        machine: 'election',
+        state: after,
+      })
+    else if (vote !== undefined) {
+      server.role = vote.leader === server.sid ? 'leading' : 'following'
+      server.leader = vote.leader === server.sid ? null : vote.leader
+    }
+    return
+  }
+  server.machine = subsystem === 'leader' ? 'leader' : 'follower'
+  server.state = after
+  server.isServing = after === 'broadcast' || after.startsWith('broadcast.')
+  if (input.type === 'LEADERINFO' || input.type === 'NEWLEADER') server.epoch = input.epoch
+  if (type === 'BEGIN') server.learners.clear()
+  if ('sid' in input) server.learners.set(input.learner, input.sid)
+  for (const each of (vars?.['sent'] ?? []) as readonly Fields[])
+    if (each['type'] === 'LEADERINFO' || each['type'] === 'NEWLEADER') server.epoch = each['epoch'] as number
+  const proposed: readonly Fields[] = [input, ...((vars?.['sent'] ?? []) as readonly Fields[])].filter(
+    (each) => each['type'] === 'PROPOSAL' || informs.includes(each['type']),
+  )
+  for (const each of proposed) {
+    const zxid = each['zxid']
+    if (!writes.has(zxid)) writes.set(zxid, String(writes.size + 1))
+    const write = writes.get(zxid)!
+    if (!server.log.some((entry) => entry.write === write))
+      server.log = [...server.log.slice(-kept), { write, isOnDisk: false, isApplied: informs.includes(type) }]
+  }
+  // A leader applies the writes for which it sends a COMMIT.
+  const told = ((vars?.['sent'] ?? []) as readonly Fields[]).find((each) => commits.includes(each['type']))
+  const write = writeOf(told ?? input, writes)
+  if (write === '') return
+  const upTo = server.log.findIndex((entry) => entry.write === write)
+  if (type === 'LOGGED')
+    server.log = server.log.map((entry, at) => (at <= upTo ? { ...entry, isOnDisk: true } : entry))
+  if (commits.includes(type) || told !== undefined)
+    server.log = server.log.map((entry, at) => (at <= upTo ? { ...entry, isApplied: true } : entry))
+}
+
+const writeOf = (fields: Fields, writes: ReadonlyMap<unknown, string>): string =>
+  writes.get(fields['zxid']) ?? ''
+
+function frameOf(
+  at: number,
+  text: string,
+  actor: number | null,
+  servers: ReadonlyMap<number, Server>,
+  writes: ReadonlyMap<unknown, string>,
+): Frame {
+  const all = [...servers.values()]
+  const applied = [...writes.values()]
+    .slice(-kept)
+    .filter((write) => all.some(({ log }) => log.some((entry) => entry.write === write && entry.isApplied)))
+  return {
+    at,
+    text,
+    rules: [],
+    actor: actor === null ? null : `server ${actor}`,
+    picture: {
+      servers: all.map(({ sid, role, vote, epoch, isServing, log, machine, state, leader }) => ({
+        role,
+        vote,
+        epoch,
+        isServing,
+        log,
+        machine,
+        state,
+        name: String(sid),
+        leader: leader === null ? null : all.findIndex((each) => each.sid === leader),
+      })),
+      clients: [],
+      cut: [],
+      committed: applied,
+    },
+  }
+}
+
+/** Messages by sender and receiver. Each ends when its receiver processes it, if the trace contains that. */
+class Flights {
+  readonly all: Flight[] = []
+
+  constructor(private readonly sids: readonly number[]) {}
+
+  follow(server: Server, event: MemberEvent, writes: ReadonlyMap<unknown, string>, at: number): void {
+    const { subsystem, input, vars } = event
+    const from =
+      subsystem === 'election'
+        ? input.type === 'NOTIFICATION' && input.from
+        : subsystem === 'leader'
+          ? 'learner' in input && server.learners.get(input.learner)
+          : server.leader
+    if (typeof from === 'number') this.end(from, server.sid, labelOf(input, writes), at)
+    for (const sent of (vars?.['sent'] ?? []) as readonly Fields[]) {
+      if (routine.includes(String(sent['type']))) continue
+      const to =
+        subsystem === 'election'
+          ? sent['to']
+          : subsystem === 'leader'
+            ? server.learners.get(sent['to'] as number)
+            : server.leader
+      if (typeof to === 'number') this.begin(server.sid, to, sent, writes, at)
+    }
+  }
+
+  private begin(
+    from: number,
+    to: number,
+    fields: Fields,
+    writes: ReadonlyMap<unknown, string>,
+    at: number,
+  ): void {
+    this.all.push({
+      id: this.all.length,
+      from: `server ${this.sids.indexOf(from)}`,
+      to: `server ${this.sids.indexOf(to)}`,
+      label: labelOf(fields, writes),
+      kind: kindOf(fields),
+      sentAt: at,
+      endsAt: at + maxPause,
+    })
+  }
+
+  private end(from: number, to: number, label: string, at: number): void {
+    const [sender, receiver] = [from, to].map((sid) => `server ${this.sids.indexOf(sid)}`)
+    const sent = this.all.findIndex(
+      (each) => each.from === sender && each.to === receiver && each.label === label && each.endsAt! >= at,
+    )
+    if (sent !== -1) this.all[sent] = { ...this.all[sent]!, endsAt: at }
+  }
+}
+
+function labelOf(fields: Fields, writes: ReadonlyMap<unknown, string>): string {
+  const { vote, state } = fields as { readonly vote?: { readonly leader: number }; readonly state?: string }
+  if (vote !== undefined) return state === 'looking' ? `vote ${vote.leader}` : `${vote.leader} leads`
+  const epoch = typeof fields['epoch'] === 'number' ? ` ${fields['epoch']}` : ''
+  return `${String(fields['type'])}${epoch} ${writeOf(fields, writes)}`.trimEnd()
+}
+
+function kindOf(fields: Fields): MessageKind {
+  if ('vote' in fields) return 'vote'
+  const kinds: Readonly<Record<string, MessageKind>> = {
+    PROPOSAL: 'write',
+    INFORM: 'write',
+    INFORMANDACTIVATE: 'write',
+    REQUEST: 'write',
+    ACK: 'ack',
+    COMMIT: 'commit',
+    COMMITANDACTIVATE: 'commit',
+    DIFF: 'sync',
+    TRUNC: 'sync',
+    SNAP: 'sync',
+    UPTODATE: 'sync',
+  }
+  return kinds[String(fields['type'])] ?? 'epoch'
+}
+
+/**
+ * Explains a recorded step of a server in one sentence; null for routine steps.
+ * @param write the step's write, if any
+ */
+function sentenceOf(
+  sid: number,
+  { subsystem, input, before, after = '' }: MemberEvent,
+  write: string,
+): string | null {
+  const server = `Server ${sid}`
+  if (subsystem === 'election') return ofElection(server, input, before, after)
+  if (input.type === 'COMMIT' && after.startsWith('synchronization'))
+    return `${server} is told to apply write ${write} before it serves clients.`
+  return subsystem === 'leader' ? ofLeader(server, input, write) : ofLearner(server, input, write)
+}
+
+function ofElection(server: string, input: ElectionInput, before = '', after: string): string | null {
+  const wasLooking = before.startsWith('looking')
+  if (wasLooking && after === 'leading') return `${server} is elected and starts to lead.`
+  if (wasLooking && !after.startsWith('looking')) return `${server} has found a leader.`
+  switch (input.type) {
+    case 'START':
+      return `${server} starts and looks for a leader.`
+    case 'LOOK':
+      return `${server} has lost its leader and looks for a new one.`
+    case 'NOTIFICATION': {
+      const { from, state, vote } = input
+      return state === 'looking'
+        ? `${server} receives server ${from}'s vote for server ${vote.leader}.`
+        : `${server} learns from server ${from} that server ${vote.leader} leads.`
+    }
+    default:
+      return null
+  }
+}
+
+function ofLeader(server: string, input: LeaderInput, write: string): string | null {
+  switch (input.type) {
+    case 'FOLLOWERINFO':
+      return `Server ${input.sid} connects to its leader, ${server.toLowerCase()}.`
+    case 'ACKEPOCH':
+      return 'A follower accepts the new epoch.'
+    case 'PROPOSE':
+      return `${server} proposes a write to its followers.`
+    case 'LOGGED':
+      return `${server} has write ${write} on disk.`
+    case 'ACK':
+      return `A follower acknowledges ${write === '' ? 'that it has everything' : `write ${write}`}.`
+    case 'CLOSED':
+      return `${server} loses the connection to a follower.`
+    case 'GIVE_UP':
+      return `${server} has no quorum and stops leading.`
+    default:
+      return null
+  }
+}
+
+function ofLearner(server: string, input: LearnerInput, write: string): string | null {
+  switch (input.type) {
+    case 'LEADERINFO':
+      return `${server} is offered epoch ${input.epoch}.`
+    case 'DIFF':
+      return `${server} gets the writes that it lacks.`
+    case 'TRUNC':
+      return `${server} must truncate its log.`
+    case 'SNAP':
+      return `${server} gets a copy of the entire tree.`
+    case 'NEWLEADER':
+      return `${server} has received everything, and writes it to disk.`
+    case 'UPTODATE':
+      return `${server} is up to date and serves clients.`
+    case 'PROPOSAL':
+      return `${server} receives write ${write}.`
+    case 'LOGGED':
+      return `${server} has write ${write} on disk, and acknowledges it.`
+    case 'COMMIT':
+      return `${server} applies write ${write}: its clients can read it.`
+    case 'COMMITANDACTIVATE':
+      return `${server} applies write ${write}, which changes the servers of the ensemble.`
+    case 'CLOSED':
+      return `${server} loses the connection to its leader.`
+    case 'GIVE_UP':
+      return `${server} leaves its leader.`
+    default:
+      return null
+  }
+}

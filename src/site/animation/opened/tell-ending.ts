@@ -1,0 +1,140 @@
+/** Writes the last caption of `counterexample-story.ts`: the violation's consequence for clients. It verifies each claim by running the model further. */
+import { type Animator, settle } from '../animator.js'
+import type { Picture, ServerPicture } from '../picture.js'
+
+const tellers: Readonly<Record<string, (maker: Animator) => string | null>> = {
+  'BROADCAST-74': tellDifferentData,
+  'BROADCAST-77': tellRareWrite,
+  'BROADCAST-81': (maker) =>
+    tellGap(maker) ??
+    'The snapshot and the log on a server’s disk add up to data that the service never had.',
+  'BROADCAST-82': () => 'No rule says what the server does with this message in its state.',
+  'ELECTION-87': tellLeftOut,
+  'RECONFIGURATION-80': tellLists,
+}
+
+/** Null where neither the last picture nor the model shows more than the checker has found. */
+export const tellEnding = (rule: string, maker: Animator): string | null => tellers[rule]?.(maker) ?? null
+
+const lastOf = ({ animation }: Animator): Picture => animation.frames.at(-1)!.picture
+
+/** Commands that are given at once, or chosen from the picture. The servers then continue by themselves. */
+type Phase = readonly string[] | ((picture: Picture) => readonly string[])
+
+/** Continues a copy of the animation. Commands that aren't possible are left out. @returns null if a step of the variant throws */
+function play(maker: Animator, ...phases: readonly Phase[]): Picture | null {
+  const copy = maker.upTo(maker.end)
+  try {
+    for (const phase of phases) {
+      for (const command of typeof phase === 'function' ? phase(lastOf(copy)) : phase)
+        if (copy.doable().some((each) => each.command === command)) copy.do(command)
+      settle(copy, 60)
+    }
+    return lastOf(copy)
+  } catch {
+    return null
+  }
+}
+
+const toAll = (command: string, servers: readonly ServerPicture[]): string[] =>
+  servers.map(({ name }) => `${command} ${name}`)
+
+/** Restores the network, and starts the servers. */
+const repairs = ({ cut, servers }: Picture, started = servers): string[] => [
+  ...cut.map(([a, b]) => `heal ${a + 1}-${b + 1}`),
+  ...toAll('hear', servers),
+  ...toAll('start', started),
+]
+
+/** A committed write that too few servers have on disk. */
+function tellRareWrite(maker: Animator): string | null {
+  const picture = lastOf(maker)
+  const { servers, clients, committed } = picture
+  const owners = (write: string) => servers.filter((server) => hasOnDisk(server, write))
+  const write = committed.find((each) => owners(each).length * 2 <= servers.length)
+  if (write === undefined) return null
+  const told = clients.some(({ says }) => says === `write ${write} is done`)
+    ? `The client was told that write ${write} is done`
+    : `Write ${write} is committed`
+  const having = owners(write)
+  if (having.length === 0) return `${told}, and no server has it on disk.`
+  const fact = `${told}, and only ${named(having)} ${having.length === 1 ? 'has' : 'have'} it on disk.`
+
+  const others = servers.filter((server) => !having.includes(server))
+  const losesWrite = (crashed: readonly ServerPicture[]): boolean => {
+    const end = play(maker, [...toAll('crash', crashed), ...repairs(picture, others)], toAll('start', having))
+    return end?.servers.every((server) => server.isServing && !has(server, write)) === true
+  }
+  // The fewest crashes first. A server that has the write in memory may still log it.
+  const running = servers.filter(({ role }) => role !== 'down')
+  const crashed = [
+    [],
+    running.filter((server) => having.includes(server)),
+    running.filter((server) => has(server, write)),
+    running,
+  ].find(losesWrite)
+  if (crashed === undefined) return fact
+  const first =
+    crashed.length === 0 ? '' : `${named(crashed)} ${crashed.length === 1 ? 'crashes' : 'crash'} now, and `
+  const back = having.some((server) => server.role === 'down' || crashed.includes(server))
+    ? `the others recover before ${named(having)} ${having.length === 1 ? 'restarts' : 'restart'}`
+    : 'all servers run and reach each other'
+  return `${fact} If ${first}${back}, every server ends up without the write.`
+}
+
+/** A later write on a disk that lacks an earlier one. */
+function tellGap(maker: Animator): string | null {
+  const picture = lastOf(maker)
+  for (const [at, server] of picture.servers.entries()) {
+    const last = server.log.findLast(({ isOnDisk }) => isOnDisk)
+    const missing = picture.committed.find(
+      (write) => Number(write) < Number(last?.write) && !hasOnDisk(server, write),
+    )
+    if (missing === undefined) continue
+    const fact = `Server ${server.name} has write ${last!.write} on disk, and lacks write ${missing}, which was committed before.`
+    const restarted = play(maker, [`crash ${server.name}`, ...repairs(picture)])?.servers[at]
+    return restarted?.isServing === true && !has(restarted, missing)
+      ? `${fact} If it restarts now, it serves its clients without that write.`
+      : fact
+  }
+  return null
+}
+
+function tellDifferentData(maker: Animator): string | null {
+  const serving = play(maker, repairs)?.servers.filter(({ isServing }) => isServing) ?? []
+  const data = serving.map(({ log }) =>
+    log.flatMap(({ write, isApplied }) => (isApplied ? write : [])).join(),
+  )
+  return new Set(data).size > 1
+    ? 'Even when all servers run and reach each other, clients of different servers read different data.'
+    : null
+}
+
+/** Servers that look for a leader although there is one. */
+function tellLeftOut(maker: Animator): string | null {
+  const { servers } = lastOf(maker)
+  const leader = servers.find(({ role }) => role === 'leading')
+  const looking = servers.filter(({ role }) => role === 'looking')
+  if (leader === undefined || looking.length === 0) return null
+  return `Server ${leader.name} leads, without ${named(looking)}. However often the servers repeat their votes, they never all agree.`
+}
+
+/** Servers that count votes by different lists of members. */
+function tellLists(maker: Animator): string | null {
+  const { servers } = lastOf(maker)
+  if (new Set(servers.map(({ members }) => members)).size < 2) return null
+  const told = servers.map(({ name, members }) => `server ${name} by {${members}}`).join(', ')
+  return `The servers count votes by different lists of members: ${told}.`
+}
+
+const has = ({ log }: ServerPicture, write: string): boolean => log.some((entry) => entry.write === write)
+
+const hasOnDisk = ({ log }: ServerPicture, write: string): boolean =>
+  log.some((entry) => entry.write === write && entry.isOnDisk)
+
+function named(servers: readonly ServerPicture[]): string {
+  const names = servers.map(({ name }) => name)
+  return names.length === 1
+    ? `server ${names[0]}`
+    : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+}
