@@ -15,7 +15,7 @@ import {
   type AnswersEvent,
   type Asked,
   newAnswers,
-  type Stage,
+  type WriteProgress,
 } from './answers-machine.js'
 
 export interface AnsweringServer {
@@ -200,7 +200,7 @@ function written(before: Server, after: Server): readonly AnswersEvent[] {
 
 const loggedOf = ({ peer }: Server): readonly Txn[] => [...peer.disk.snapshot.txns, ...peer.disk.log]
 
-const stages: readonly (readonly [Stage, (server: Server) => readonly Txn[]])[] = [
+const stages: readonly (readonly [WriteProgress, (server: Server) => readonly Txn[]])[] = [
   ['proposed', (server) => [...loggedOf(server), ...server.peer.toLog]],
   ['logged', loggedOf],
   ['applied', ({ peer }) => peer.database.txns],

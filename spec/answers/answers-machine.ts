@@ -50,7 +50,7 @@ export interface AnswersContext {
 }
 
 /** How far a write has come on one server: its leader has proposed it, it is on this server's disk, or in its tree. */
-export type Stage = 'proposed' | 'logged' | 'applied'
+export type WriteProgress = 'proposed' | 'logged' | 'applied'
 
 export type AnswersEvent =
   | { readonly type: 'LEAD' }
@@ -61,7 +61,7 @@ export type AnswersEvent =
    */
   | ({ readonly type: 'ASK'; readonly leader: Sid; readonly proposed: Zxid; readonly tree: Zxid } & Asked)
   /** A write of any client has reached a stage on this server. */
-  | { readonly type: 'WRITTEN'; readonly stage: Stage; readonly zxid: Zxid; readonly request: number }
+  | { readonly type: 'WRITTEN'; readonly stage: WriteProgress; readonly zxid: Zxid; readonly request: number }
   /** A learner forwards a client's `sync`, or the leader answers the oldest one. */
   | { readonly type: 'SYNC'; readonly from: Sid; readonly proposed: Zxid }
   /** The server can send a client its next answer. `tree`: the last transaction that it has applied. */

@@ -94,10 +94,10 @@ export function answersNetwork(
 
     worldSteps: possibleSteps,
 
-    learn: (world: AnswersWorld, process: number, said: Seen | ToClients): AnswersWorld =>
+    recordNote: (world: AnswersWorld, process: number, said: Seen | ToClients): AnswersWorld =>
       said.type === 'answered' || said.type === 'gone'
         ? learnOfClients(world, process + 1, said)
-        : { ...network.learn(world, process, said), clients: world.clients },
+        : { ...network.recordNote(world, process, said), clients: world.clients },
 
     invariants: invariantsOf(network.invariants),
 

@@ -5,7 +5,7 @@
  */
 import { isQuorum } from './ensemble-quorums.js'
 import { isForwarded, type LeaderContext, learnerOf } from './leader-context.js'
-import type { Stage } from './learner-handler-machine.js'
+import type { LearnerStage } from './learner-handler-machine.js'
 import { areEnoughFor } from './members.js'
 import type { Sid, Zxid } from './zxid.js'
 
@@ -126,7 +126,7 @@ export const awaitedBySync = ({ lastProposed }: LeaderContext): Zxid => lastProp
 
 const phaseOf = ({ value }: LeaderState) => value.split('.')[0]
 
-const waitsForLeader = (stage: Stage | undefined): boolean =>
+const waitsForLeader = (stage: LearnerStage | undefined): boolean =>
   stage === 'informed' || stage === 'waiting' || stage === 'acked'
 
 const isSilentFor = (ticks: number, { now, heardAt }: LeaderTimers, sid: Sid): boolean =>

@@ -18,14 +18,19 @@ import type {
   Txn,
   Voters,
 } from './broadcast-types.js'
-import { firstStage, type LearnerHandlerEvent, type Stage, stageAfter } from './learner-handler-machine.js'
+import {
+  firstStage,
+  type LearnerHandlerEvent,
+  type LearnerStage,
+  stageAfter,
+} from './learner-handler-machine.js'
 import { gainsVote, willVote } from './members.js'
 import type { Sid, Zxid } from './zxid.js'
 
 /** What a leader knows about one connected learner. */
 export interface Learner {
   readonly sid: Sid
-  readonly stage: Stage
+  readonly stage: LearnerStage
   /** The learner connected with OBSERVERINFO (BROADCAST-29). */
   readonly observes?: true
   /**

@@ -102,21 +102,21 @@ export const learnerHandlerMachine = setup({
 }).createMachine(config)
 
 /** The stage of a learner's connection, which is a state of `learnerHandlerMachine`. */
-export type Stage = keyof typeof config.states
+export type LearnerStage = keyof typeof config.states
 
 /** The first stage of every connection. */
-export const firstStage: Stage = config.initial
+export const firstStage: LearnerStage = config.initial
 
-type Transitions = Readonly<Partial<Record<LearnerHandlerEvent['type'], { readonly target: Stage }>>>
-const transitions = new Map<Stage, Transitions>(
-  Object.entries(config.states).map(([stage, state]): [Stage, Transitions] => [
-    stage as Stage,
+type Transitions = Readonly<Partial<Record<LearnerHandlerEvent['type'], { readonly target: LearnerStage }>>>
+const transitions = new Map<LearnerStage, Transitions>(
+  Object.entries(config.states).map(([stage, state]): [LearnerStage, Transitions] => [
+    stage as LearnerStage,
     'on' in state ? state.on : {},
   ]),
 )
 
 /** Returns a learner's stage after an event. Throws if `learnerHandlerMachine` has no transition for that event in that stage. */
-export function stageAfter(stage: Stage, event: LearnerHandlerEvent['type']): Stage {
+export function stageAfter(stage: LearnerStage, event: LearnerHandlerEvent['type']): LearnerStage {
   const transition = transitions.get(stage)?.[event]
   if (transition === undefined) throw new Error(`a learner that is ${stage} takes no ${event}`)
   return transition.target

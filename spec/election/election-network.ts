@@ -1,7 +1,7 @@
 /**
  * This is the model of an election that the checker explores. A "process" is a server's index, and `local` is the state of
  * its machine. The "world" is the environment. It holds the channels, and its steps deliver notifications and start or crash
- * servers. A server can't change the world directly. Instead it returns "notes", which the checker passes to `learn`.
+ * servers. A server can't change the world directly. Instead it returns "notes", which the checker passes to `recordNote`.
  *
  * `channels[from][to]` is a channel. `sent[from][to]` is the last notification on that channel, and is kept only with the
  * option `repeats`. A channel delivers in order, and holds up to `capacity` notifications. When it is full, a new
@@ -84,7 +84,7 @@ export interface ElectionNetwork {
   view(process: number, local: ElectionLocal): ElectionView
   worldSteps(world: ElectionWorld, views: readonly ElectionView[]): readonly ElectionWorldStep[]
   /** Updates the environment with what a server has reported after an event: the notifications that it sends, or a violation. */
-  learn(world: ElectionWorld, process: number, note: ElectionNote): ElectionWorld
+  recordNote(world: ElectionWorld, process: number, note: ElectionNote): ElectionWorld
   /**
    * ELECTION-87: whether the election is over, which means that one server leads a quorum, and all others that are up follow
    * or observe it.
@@ -272,7 +272,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     },
     view: (_, { value, round, vote }) => ({ value, round, vote }),
     worldSteps: (world, views) => sids.flatMap((_, process) => stepsOf(process, world, views)),
-    learn(world, process, note) {
+    recordNote(world, process, note) {
       if (note.type === 'broken')
         return { ...world, broken: world.broken ?? { rule: note.rule, found: note.found } }
       let row = world.channels[process]!

@@ -109,7 +109,7 @@ export function composedNetwork(
     reaches: broadcast.reaches,
     isSilent: broadcast.isSilent,
     worldSteps: worldSteps(ensemble) as readonly PossibleSteps<World, ComposedView>[],
-    learn: broadcast.learn,
+    recordNote: broadcast.recordNote,
     invariants: { ...composedInvariants(voters, stepElection.order), views: ofViews(ensemble) },
 
     goal: {

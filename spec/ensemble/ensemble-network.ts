@@ -26,7 +26,7 @@ import {
   commitServed,
   ignore,
   isSilent,
-  learn,
+  recordNote,
   newWorld,
   reaches,
   type Served,
@@ -193,10 +193,10 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     isSilent: (world: World, from: number, to: number): boolean => isSilent(world, from + 1, to + 1),
     worldSteps: [...electionSteps(rules), ...worldSteps(ensemble)],
 
-    learn(world: World, _process: number, seen: Seen): World {
+    recordNote(world: World, _process: number, seen: Seen): World {
       if (seen.type === 'ignored') return ignore(world, seen.request)
       if (seen.type === 'served') return commitServed(world, seen)
-      if (seen.type !== 'broken') return learn(world, seen)
+      if (seen.type !== 'broken') return recordNote(world, seen)
       return violated(world, seen.rule, seen.found)
     },
 
@@ -220,8 +220,8 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
       event: Event,
       { local, rules }: { readonly local: Server; readonly rules: readonly string[] },
     ) {
-      const deed = tellEvent(event, before, local)
-      return { text: `${serverName(process + 1, ensemble)} ${deed}`, rules, process }
+      const description = tellEvent(event, before, local)
+      return { text: `${serverName(process + 1, ensemble)} ${description}`, rules, process }
     },
     tellMessage: formatPacket,
     show: (_process: number, server: Server) => showServer(server),

@@ -175,7 +175,7 @@ export function ignore(world: World, request: number): World {
 }
 
 /** The world after a server's step. */
-export function learn(world: World, note: Note): World {
+export function recordNote(world: World, note: Note): World {
   switch (note.type) {
     case 'proposed':
       return { ...world, proposed: [...world.proposed, note.txn] }

@@ -71,12 +71,12 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
 
     worldSteps: possibleSteps,
 
-    learn(world: OperatedWorld, process: number, seen: Seen): OperatedWorld {
+    recordNote(world: OperatedWorld, process: number, seen: Seen): OperatedWorld {
       if (seen.type === 'broken' || seen.type === 'ignored' || seen.type === 'served') return world
       const found = lostBy(world, seen)
       const broken = world.broken ?? (found === null ? null : { rule: 'BROADCAST-71', found })
       // Past leaders and uncommitted proposals don't affect the verdict.
-      const { committed } = network.learn(world, process, seen)
+      const { committed } = network.recordNote(world, process, seen)
       return { ...world, committed, broken }
     },
 

@@ -11,7 +11,14 @@ import type { List } from './compare-lists.js'
 import type { ChangingStep, OwnView } from './own-elections.js'
 import { allOf } from './procedure.js'
 import { type Decide, isFromReconfig, type Start, type Written } from './starting-lists.js'
-import { edits, formatFound, type Found, listsWith, type Stopped, untouched } from './written-lists.js'
+import {
+  edits,
+  formatStartInputs,
+  type StartInputs,
+  listsWith,
+  type Stopped,
+  untouched,
+} from './written-lists.js'
 
 export interface Operator {
   readonly decide: Decide
@@ -85,11 +92,11 @@ export function restartSteps(first: Ensemble, all: readonly Sid[], { decide, isC
   })
 
   /** No step if the server refuses: it stays down until the operator writes another list. */
-  function startsOf(sid: Sid, found: Found) {
+  function startsOf(sid: Sid, found: StartInputs) {
     const start = decide(sid, found.written, found.folder)
     if (start === null) return []
     const event = { type: 'START', ensemble: ensembleAfter(start, found.written) } as const
-    const text = `server ${sid} starts by the row ${start.row}, with ${formatFound(found)}`
+    const text = `server ${sid} starts by the row ${start.row}, with ${formatStartInputs(found)}`
     return [
       {
         ...none,
@@ -104,7 +111,7 @@ export function restartSteps(first: Ensemble, all: readonly Sid[], { decide, isC
   /** Of the edits with the same result, one is enough. */
   const editsOf = remembered((stopped) => {
     const { sid } = stopped
-    const resultOf = ({ written, folder }: Found) => {
+    const resultOf = ({ written, folder }: StartInputs) => {
       const start = decide(sid, written, folder)
       return start && JSON.stringify(ensembleAfter(start, written))
     }
@@ -113,12 +120,12 @@ export function restartSteps(first: Ensemble, all: readonly Sid[], { decide, isC
       const result = resultOf(found)
       if (seen.has(result)) return []
       seen.add(result)
-      const action = { do: 'edit', server: sid, with: formatFound(found) } as const
+      const action = { do: 'edit', server: sid, with: formatStartInputs(found) } as const
       return startsOf(sid, found).map((step) => ({ ...step, action }))
     })
   })
 
-  const chosen = ({ folder }: Stopped, listed: List): Found => ({
+  const chosen = ({ folder }: Stopped, listed: List): StartInputs => ({
     written: { listed, reconfigEnabled: folder.wasEnabled, isChosen: true },
     folder,
   })

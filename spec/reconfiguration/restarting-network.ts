@@ -21,7 +21,7 @@ import {
   stoppedOf,
 } from './restart-steps.js'
 import { countedVersion, loggedBy, reconcile } from './static-peers.js'
-import { copies, formatFound, type Stopped, untouched } from './written-lists.js'
+import { copies, formatStartInputs, type Stopped, untouched } from './written-lists.js'
 
 export interface RestartingSetup extends ChangingSetup, Operator {
   /** The operator may write any `zoo.cfg`, and copy folders to another ensemble. */
@@ -83,7 +83,7 @@ export function restartingNetwork(machines: Machines, setup: RestartingSetup) {
       const found = untouched(stopped)
       return setup.decide(stopped.sid, found.written, found.folder)
         ? null
-        : `it refuses ${formatFound(found)}`
+        : `it refuses ${formatStartInputs(found)}`
     },
   )
 
@@ -100,7 +100,7 @@ export function restartingNetwork(machines: Machines, setup: RestartingSetup) {
       })
       return wrong === undefined
         ? null
-        : `its copy starts with ${formatFound(wrong)}, and uses the original’s list`
+        : `its copy starts with ${formatStartInputs(wrong)}, and uses the original’s list`
     }),
   )
 

@@ -8,11 +8,11 @@ import { allOf } from './procedure.js'
 import { type Folder, isFromReconfig, type Written } from './starting-lists.js'
 
 /** A start's inputs. */
-export interface Found {
+export interface StartInputs {
   readonly written: Written
   readonly folder: Folder
   /** Apache has run on the folder, so the stored lists are missing or old. */
-  readonly isApaches?: true
+  readonly wasRunByApache?: true
 }
 
 /** A stopped server, among all servers of the model. */
@@ -39,7 +39,12 @@ export const listsWith = (sid: Sid, all: readonly Sid[]): readonly List[] =>
     )
 
 /** A list with each of some addresses in the server's own line, and each of some in all other lines. */
-const spell = (list: List, sid: Sid, own: readonly Address[], others: readonly Address[]): readonly List[] =>
+const withAddresses = (
+  list: List,
+  sid: Sid,
+  own: readonly Address[],
+  others: readonly Address[],
+): readonly List[] =>
   own.flatMap((mine) =>
     others.map((theirs) => ({
       ...list,
@@ -51,7 +56,7 @@ const withEitherKey = (listed: List): readonly Written[] =>
   [true, false].map((reconfigEnabled) => ({ listed, reconfigEnabled, isChosen: false }))
 
 /** The `zoo.cfg` that nobody has touched: it has the active list. */
-export const untouched = ({ folder }: Stopped): Found => ({
+export const untouched = ({ folder }: Stopped): StartInputs => ({
   written: { listed: folder.active, reconfigEnabled: folder.wasEnabled, isChosen: false },
   folder,
 })
@@ -65,12 +70,17 @@ const findActiveVersion = ({ folder: { active }, committed }: Stopped): Zxid =>
   active.version || (committed.find((list) => hasSameLines(list, active))?.version ?? 0)
 
 /** Every other `zoo.cfg`. @param isCareless whether the operator ignores the first two exceptions */
-export function edits(stopped: Stopped, isCareless: boolean): readonly Found[] {
+export function edits(stopped: Stopped, isCareless: boolean): readonly StartInputs[] {
   const { sid, all, folder, committed } = stopped
   const { active } = folder
   const lists = listsWith(sid, all)
   const respelled = lists.flatMap((list) =>
-    spell(list, sid, ['usual', 'respelled', 'loopback', 'wildcard'], ['usual', 'respelled', 'foreign']),
+    withAddresses(
+      list,
+      sid,
+      ['usual', 'respelled', 'loopback', 'wildcard'],
+      ['usual', 'respelled', 'foreign'],
+    ),
   )
   // RECONFIGURATION-56, exception 2: a later file is one that was committed, and the active one has its addresses.
   const dynamic = committed.flatMap(({ version }) =>
@@ -92,7 +102,7 @@ export function edits(stopped: Stopped, isCareless: boolean): readonly Found[] {
 }
 
 /** Apache leaves the stored lists as they were, if there were any. */
-function afterApache(stopped: Stopped, isCareless: boolean): readonly Found[] {
+function afterApache(stopped: Stopped, isCareless: boolean): readonly StartInputs[] {
   const { sid, folder, committed } = stopped
   const { logged } = folder
   if (logged === undefined || !storesReconfig(folder)) return []
@@ -112,7 +122,7 @@ function afterApache(stopped: Stopped, isCareless: boolean): readonly Found[] {
       .map((each) => ({
         written: each,
         folder: { ...stored, earlier: [], overridden: 0, wasEnabled: stored !== undefined, logged },
-        isApaches: true,
+        wasRunByApache: true,
       })),
   )
 }
@@ -121,10 +131,10 @@ function afterApache(stopped: Stopped, isCareless: boolean): readonly Found[] {
  * The starts of a copy of the folder, or of `version-2`, in another ensemble. By exception 3 of RECONFIGURATION-56, its `zoo.cfg`
  * has no address of the original.
  */
-export function copies({ sid, all, folder, committed }: Stopped): readonly Found[] {
+export function copies({ sid, all, folder, committed }: Stopped): readonly StartInputs[] {
   if (!storesReconfig(folder)) return []
   const lists = listsWith(sid, all).flatMap((list) =>
-    spell(list, sid, ['foreign', 'loopback', 'wildcard'], ['foreign']),
+    withAddresses(list, sid, ['foreign', 'loopback', 'wildcard'], ['foreign']),
   )
   const versions = [0, ...committed.map(({ version }) => version)]
   return lists.flatMap((list) =>
@@ -138,7 +148,11 @@ export function copies({ sid, all, folder, committed }: Stopped): readonly Found
 }
 
 /** For example `{1 2} of version 0x0, with 2 respelled, without reconfigEnabled`. */
-export function formatFound({ written: { listed, reconfigEnabled }, folder, isApaches }: Found): string {
+export function formatStartInputs({
+  written: { listed, reconfigEnabled },
+  folder,
+  wasRunByApache,
+}: StartInputs): string {
   const odd = allOf(listed).filter((sid) => addressIn(listed, sid) !== 'usual')
   const stored = folder.active === undefined ? 'no list' : formatMembers(folder.active)
   const pending = folder.pending === undefined ? '' : ` and ${formatMembers(folder.pending)} pending`
@@ -146,6 +160,6 @@ export function formatFound({ written: { listed, reconfigEnabled }, folder, isAp
     formatMembers(listed) + (listed.version === 0 ? '' : ` of version ${formatZxid(listed.version)}`),
     ...odd.map((sid) => `a ${addressIn(listed, sid)} address for ${sid}`),
     ...(reconfigEnabled ? [] : ['no reconfigEnabled']),
-    ...(isApaches ? [`on Apache’s log with ${stored} stored${pending}`] : []),
+    ...(wasRunByApache ? [`on Apache’s log with ${stored} stored${pending}`] : []),
   ].join(', ')
 }

@@ -105,10 +105,10 @@ export function restoringNetwork(
 
     worldSteps: possibleSteps,
 
-    learn(world: RestoringWorld, process: number, seen: Seen | OfServer): RestoringWorld {
+    recordNote(world: RestoringWorld, process: number, seen: Seen | OfServer): RestoringWorld {
       return isOfServer(seen)
         ? learnOfServer(restoration, world, process + 1, seen)
-        : { ...network.learn(world, process, seen), restoration: world.restoration }
+        : { ...network.recordNote(world, process, seen), restoration: world.restoration }
     },
 
     invariants: {

@@ -3,7 +3,7 @@ import { ErrorCode, type Id, type Reply, type Request } from '../vocabulary/inde
 import { adding } from '../acl/acl-model.js'
 import { namesEnsemble } from '../acl/identities.js'
 import { answerToken } from '../authentication/answer-token.js'
-import { hangUp, say, take } from './take-request.js'
+import { hangUp, sendReply, take } from './take-request.js'
 import type { On } from './serve-sessions.js'
 import { type Service, put } from './service-state.js'
 import type { Submodels } from './submodels.js'
@@ -17,11 +17,11 @@ export function serveAuth(service: Service, event: On<'serve'>, submodels: Submo
   const isName = namesEnsemble(scheme, service.settings)
   if (identities === undefined) {
     if (isName) return { ...hangUp(rest, from, submodels), rules: ['ACL-35'] }
-    const failed = say(rest, from, { ...reply, err: ErrorCode.AuthFailed }, ['SERVICE-37'])
+    const failed = sendReply(rest, from, { ...reply, err: ErrorCode.AuthFailed }, ['SERVICE-37'])
     return hangUp(failed, from, submodels)
   }
   const proved = withIdentities(rest, from.id, identities)
-  return say(proved, from, { ...reply, err: ErrorCode.Ok, result: { op: 'auth' } }, [
+  return sendReply(proved, from, { ...reply, err: ErrorCode.Ok, result: { op: 'auth' } }, [
     isName ? 'ACL-34' : 'SERVICE-13',
   ])
 }
@@ -37,9 +37,9 @@ export function serveSasl(service: Service, event: On<'serve'>, submodels: Submo
   )
   const reply = { xid: waiting.xid, zxid: 0n, err }
   const rules = ['SERVICE-35', rule]
-  if (closes) return hangUp(say(rest, from, reply, rules), from, submodels)
+  if (closes) return hangUp(sendReply(rest, from, reply, rules), from, submodels)
   const joined = withIdentities(rest, from.id, proved.reduce(adding, from.identities))
-  return say(joined, from, { ...reply, result: { op: 'sasl', token } }, rules)
+  return sendReply(joined, from, { ...reply, result: { op: 'sasl', token } }, rules)
 }
 
 function withIdentities(service: Service, id: number, identities: readonly Id[]): Service {
@@ -51,5 +51,5 @@ function withIdentities(service: Service, id: number, identities: readonly Id[])
 export function refuseUnproved(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
   const { from, waiting, rest } = take(service, event)
   const reply: Reply = { xid: waiting.xid, zxid: 0n, err: ErrorCode.SessionClosedRequireSaslAuth }
-  return hangUp(say(rest, from, reply, ['WIRE-58']), from, submodels)
+  return hangUp(sendReply(rest, from, reply, ['WIRE-58']), from, submodels)
 }

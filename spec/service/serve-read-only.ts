@@ -3,7 +3,7 @@
  * opens local sessions, and leaves the ensemble's sessions unchanged.
  */
 import { ErrorCode, OpCode, type Reply } from '../vocabulary/index.js'
-import { next, say, serveCloseSession, take, writes } from './serve-requests.js'
+import { next, sendReply, serveCloseSession, take, writes } from './serve-requests.js'
 import {
   canRenew as canRenewAny,
   expire as expireAny,
@@ -69,7 +69,7 @@ export const refuseSession: typeof refuse = (...given) => readOnly(refuse(...giv
 export function refuseWrite(service: Service, event: On<'serve'>): Service {
   const { from, waiting, rest } = take(service, event)
   const reply: Reply = { xid: waiting.xid, zxid: service.zxid, err: ErrorCode.NotReadOnly }
-  return say(rest, from, reply, ['SERVICE-82'])
+  return sendReply(rest, from, reply, ['SERVICE-82'])
 }
 
 /** SERVICE-84: no write and no zxid. */

@@ -2,7 +2,7 @@
 import { ErrorCode } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import { changed } from '../tree/znode-map.js'
-import { failing, isReconfig, replyOf, say, take } from './serve-requests.js'
+import { failing, isReconfig, replyOf, sendReply, take } from './serve-requests.js'
 import { commit, notify, type On } from './serve-sessions.js'
 import type { Service } from './service-state.js'
 import type { Submodels } from './submodels.js'
@@ -42,7 +42,7 @@ export function serveReconfig(service: Service, event: On<'serve'>, submodels: S
   )
   const evaluation = withoutVersion(set)
   const written = notify(commit(rest, from.session, evaluation, event.now), evaluation, submodels)
-  return say(written, from, replyOf(waiting, written, evaluation), [evaluation.rule, ...written.rules])
+  return sendReply(written, from, replyOf(waiting, written, evaluation), [evaluation.rule, ...written.rules])
 }
 
 function withoutVersion(set: Evaluation): Evaluation {

@@ -19,11 +19,11 @@ import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-ev
 import { outcomeOfMalformed } from './malformed.js'
 import type { MayRead } from '../watcher/watcher-model.js'
 import { type Submodels, withhold } from './submodels.js'
-import { hangUp, replyOf, say, success, take } from './take-request.js'
+import { hangUp, replyOf, sendReply, success, take } from './take-request.js'
 import { closeSession, commit, endSession, noSubmodels, notify, type On, touch } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
 
-export { hangUp, replyOf, say, take } from './take-request.js'
+export { hangUp, replyOf, sendReply, take } from './take-request.js'
 export { refuseUnproved, serveAuth, serveSasl } from './serve-proofs.js'
 
 /** Every request that is a write: it takes a place in the order, even if it fails (SERVICE-20). */
@@ -104,7 +104,7 @@ export function refuseForbidden(
 ): Service {
   const { from, waiting, rest } = take(service, event)
   const reply: Reply = { xid: waiting.xid, zxid: -1n, err: ErrorCode.Unimplemented }
-  return hangUp(say(rest, from, reply, ['SERVICE-34']), from, submodels)
+  return hangUp(sendReply(rest, from, reply, ['SERVICE-34']), from, submodels)
 }
 
 /** SERVICE-58: a request after the end of its session fails; a write still takes a place in the order. */
@@ -132,7 +132,7 @@ export const refuseReconfig = failing(ErrorCode.ReconfigDisabled, 'SERVICE-36')
 /** SERVICE-32: a ping's reply always has the reserved xid. */
 export function servePing(service: Service, event: On<'serve'>): Service {
   const { from, rest } = take(service, event)
-  return say(rest, from, success({ xid: Xid.ping }, service, { op: 'ping' }), ['SERVICE-32'])
+  return sendReply(rest, from, success({ xid: Xid.ping }, service, { op: 'ping' }), ['SERVICE-32'])
 }
 
 /** SERVICE-38: the identities, as the client may see them. */
@@ -142,7 +142,7 @@ export function serveWhoAmI(service: Service, event: On<'serve'>): Service {
     authScheme: scheme,
     user: scheme === 'digest' ? id.split(':')[0]! : id,
   }))
-  return say(rest, from, success(waiting, service, { op: 'whoAmI', clientInfo }), ['SERVICE-38'])
+  return sendReply(rest, from, success(waiting, service, { op: 'whoAmI', clientInfo }), ['SERVICE-38'])
 }
 
 /** SERVICE-33: later requests see everything that was committed before it was served. */
@@ -150,7 +150,7 @@ export function serveSync(service: Service, event: On<'serve'>, submodels = noSu
   if (isDenied(service, event, submodels)) return deny(service, event)
   const { from, waiting, rest } = take(service, event)
   const { path } = waiting.request as Extract<Request, { op: 'sync' }>
-  return say(rest, from, success(waiting, service, { op: 'sync', path }), ['SERVICE-33'])
+  return sendReply(rest, from, success(waiting, service, { op: 'sync', path }), ['SERVICE-33'])
 }
 
 /** SERVICE-57: the session's end is a write; then comes its reply; then the connection closes. */
@@ -162,7 +162,7 @@ export function serveCloseSession(
   const { from, waiting, rest } = take(service, event)
   const session = service.sessions.get(from.session)
   const reply = (ended: Service) =>
-    say(ended, from, success(waiting, ended, { op: 'closeSession' }), ['SERVICE-57', ...ended.rules])
+    sendReply(ended, from, success(waiting, ended, { op: 'closeSession' }), ['SERVICE-57', ...ended.rules])
   if (session !== undefined) return closeSession(rest, session, submodels, reply)
   return hangUp(reply(endSession(rest, from.session, event.now, submodels)), from, submodels)
 }
@@ -197,7 +197,7 @@ export function serveWatchRequest(
   const done = err === ErrorCode.Ok ? { ...reply, result: { op: request.op } as Result } : reply
   const rules = heard.length > 0 ? ['SERVICE-43', rule] : [rule]
   const withheld = hasWithheld ? ['WATCHER-67'] : []
-  return say({ ...rest, watches, outputs }, from, done, [...rules, ...withheld])
+  return sendReply({ ...rest, watches, outputs }, from, done, [...rules, ...withheld])
 }
 
 /** WATCHER-67: a missed change needs the permission that a change of the current znode needs. */
@@ -218,7 +218,7 @@ export function serveWrite(service: Service, event: On<'serve'>, submodels: Subm
   const evaluation = evaluate(service, from, waiting, event, service.zxid + 1n, submodels)
   const written = notify(commit(rest, from.session, evaluation, event.now), evaluation, submodels)
   const rules = ['SERVICE-20', evaluation.rule, ...written.rules]
-  return say(written, from, replyOf(waiting, written, evaluation), rules)
+  return sendReply(written, from, replyOf(waiting, written, evaluation), rules)
 }
 
 /** SERVICE-25: a read is evaluated on the current tree; then its watch is set, for later writes (WATCHER-43). */
@@ -229,7 +229,7 @@ export function serveRead(service: Service, event: On<'serve'>, submodels: Submo
   const request = waiting.request as Request
   const rules = ['SERVICE-25', evaluation.rule]
   if (!('watch' in request && request.watch) || from.life === 'gone')
-    return say(rest, from, replyOf(waiting, rest, evaluation), rules)
+    return sendReply(rest, from, replyOf(waiting, rest, evaluation), rules)
   const { watches, rule } = submodels.watch(
     service.watches,
     from.id,
@@ -239,7 +239,7 @@ export function serveRead(service: Service, event: On<'serve'>, submodels: Submo
     service.settings,
   )
   const read = { ...rest, watches }
-  return say(read, from, replyOf(waiting, read, evaluation), [...rules, rule])
+  return sendReply(read, from, replyOf(waiting, read, evaluation), [...rules, rule])
 }
 
 /** SERVICE-55: drops the waiting requests of a lost connection. */
@@ -329,6 +329,6 @@ export function failing(err: number, rule: string, result?: Result) {
     const failed = { tree: service.tree, err, changes: [], rule }
     const evaluation: Evaluation = result === undefined ? failed : { ...failed, result }
     const after = isWriteRequest(waiting.request) ? commit(rest, from.session, evaluation, event.now) : rest
-    return say(after, from, replyOf(waiting, after, evaluation), [rule])
+    return sendReply(after, from, replyOf(waiting, after, evaluation), [rule])
   }
 }

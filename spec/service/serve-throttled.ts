@@ -4,7 +4,7 @@ import { isWriteRequest, next } from './serve-requests.js'
 import { commit } from './serve-sessions.js'
 import type { On } from './service-events.js'
 import type { Service } from './service-state.js'
-import { replyOf, say, take } from './take-request.js'
+import { replyOf, sendReply, take } from './take-request.js'
 
 const neverThrottled = ['ping', 'closeSession', 'auth', 'sasl'] as const
 
@@ -23,5 +23,5 @@ export function refuseThrottled(service: Service, event: On<'throttle'>): Servic
   const rule = event.isForwarded ? 'BROADCAST-50' : 'WIRE-80'
   const failed = { tree: service.tree, err: ErrorCode.ThrottledOp, changes: [], rule }
   const after = event.isForwarded ? commit(rest, from.session, failed, event.now) : rest
-  return say(after, from, replyOf(waiting, after, failed), [rule])
+  return sendReply(after, from, replyOf(waiting, after, failed), [rule])
 }

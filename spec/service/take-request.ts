@@ -1,4 +1,4 @@
-/** Helpers of the service's actions: dequeue a request (`take`), reply (`say`), disconnect (`hangUp`). SERVICE-12, SERVICE-30, SERVICE-55. */
+/** Helpers of the service's actions: dequeue a request (`take`), reply (`sendReply`), disconnect (`hangUp`). SERVICE-12, SERVICE-30, SERVICE-55. */
 import { ErrorCode, type Reply, type Result } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import { close, type On } from './serve-sessions.js'
@@ -41,7 +41,12 @@ export function take(
 }
 
 /** SERVICE-12: one reply, after the notifications; a lost connection gets nothing. */
-export function say(service: Service, from: Connection, reply: Reply, rules: readonly string[]): Service {
+export function sendReply(
+  service: Service,
+  from: Connection,
+  reply: Reply,
+  rules: readonly string[],
+): Service {
   if (from.life === 'gone') return { ...service, rules: ['SERVICE-55', ...rules] }
   const session = service.sessions.get(from.session)
   const seen =

@@ -85,7 +85,8 @@ export function links(bounds: LinksBounds): Links {
       ...all.flatMap((process) => lifeOf(process, world, views[process]!.up)),
       ...pairs(all).flatMap(([a, b]) => (world.cuts > 0 ? [cut(a, b, world)] : [])),
     ],
-    learn: (world, _, note) => (note === 'opened' ? { ...world, opened: (world.opened + 1) % 2 } : world),
+    recordNote: (world, _, note) =>
+      note === 'opened' ? { ...world, opened: (world.opened + 1) % 2 } : world,
     invariants: {
       world: [],
       each: [

@@ -40,7 +40,7 @@ export function smallElection(servers: number): Network<Elector, Event, number, 
     view: () => null,
     reaches: () => true,
     worldSteps: () => [],
-    learn: (world) => world,
+    recordNote: (world) => world,
     invariants: {
       world: [],
       each: [

@@ -18,7 +18,7 @@ import type { Engine } from './engine.js'
 import { usualDepth } from './walk-space.js'
 
 /** The result of a probe. `complete` means that it explored every state. */
-export interface Probe {
+export interface ProbeResult {
   readonly bounds: Bounds
   /** Distinct states, or random walks; the other is 0. */
   readonly states: number
@@ -47,16 +47,16 @@ const quickStates = 25_000
 /** With more servers, symmetry makes each state too slow for a probe. */
 export const maxServers = 4
 
-export function probeOf(bounds: Bounds, result: CheckResult): Probe {
+export function probeOf(bounds: Bounds, result: CheckResult): ProbeResult {
   const { distinct, exhausted, covered, violations, inSpec } = result
   const complete = exhausted && inSpec === undefined
   return { bounds, states: distinct, walks: 0, complete, covered, broken: violations[0] ?? null }
 }
 
-export const isBroken = ({ broken }: Probe): boolean => broken !== null
+export const isBroken = ({ broken }: ProbeResult): boolean => broken !== null
 
 /** The probes of a corner as one row of the report. */
-export const summarize = (bounds: Bounds, probes: readonly Probe[]): ExploredCorner => ({
+export const summarize = (bounds: Bounds, probes: readonly ProbeResult[]): ExploredCorner => ({
   bounds,
   complete: probes.some(({ complete }) => complete),
   states: Math.max(0, ...probes.map(({ states }) => states)),
@@ -77,7 +77,10 @@ export class Prober {
   ) {}
 
   /** Explores the states of some bounds, up to the limit. */
-  async explore(bounds: Bounds, { stop = this.signal, states = maxStates(bounds) } = {}): Promise<Probe> {
+  async explore(
+    bounds: Bounds,
+    { stop = this.signal, states = maxStates(bounds) } = {},
+  ): Promise<ProbeResult> {
     const signal = AbortSignal.any([this.signal, stop])
     const options = { ...oneThread, states: Math.min(states, this.budget.states) }
     const run = (at: Bounds) =>
@@ -94,11 +97,11 @@ export class Prober {
   /** Explores the combinations that fit, in their order, until one has a violation. */
   async exploreSmall(
     combinations: readonly Bounds[],
-    earlier: readonly Probe[],
+    earlier: readonly ProbeResult[],
     stop: AbortSignal,
-  ): Promise<readonly Probe[]> {
+  ): Promise<readonly ProbeResult[]> {
     const own = { bounds: this.request.bounds, complete: true }
-    const probes: Probe[] = []
+    const probes: ProbeResult[] = []
     for (const bounds of combinations) {
       if (stop.aborted || this.signal.aborted || probes.some(isBroken)) break
       if (isDecided(bounds, [own, ...probes])) continue
@@ -111,10 +114,10 @@ export class Prober {
   /** Explores each bounds that no complete run includes, until one has a violation. Together, they get the states of two runs. */
   async exploreInTurn(
     all: readonly Bounds[],
-    earlier: readonly Probe[],
+    earlier: readonly ProbeResult[],
     { states, stop, onBegin }: { states: number; stop: AbortSignal; onBegin: (bounds: Bounds) => void },
-  ): Promise<readonly Probe[]> {
-    const probes: Probe[] = []
+  ): Promise<readonly ProbeResult[]> {
+    const probes: ProbeResult[] = []
     let left = 2 * states
     for (const bounds of all) {
       if (left <= 0 || stop.aborted || this.signal.aborted || probes.some(isBroken)) break
@@ -132,12 +135,12 @@ export class Prober {
     all: readonly Bounds[],
     usual: number,
     { stop = this.signal, guided = false } = {},
-  ): Promise<readonly Probe[]> {
+  ): Promise<readonly ProbeResult[]> {
     const signal = AbortSignal.any([this.signal, stop])
     const requests = all.map((bounds) => ({ ...this.request, bounds: this.withoutReductions(bounds) }))
     // Walks of more than five servers seldom meet a known state, and take five times as long.
     const walks = all.map(({ servers }) => (Number(servers) > 5 ? Math.ceil(usual / 5) : usual))
-    const probes: Probe[] = []
+    const probes: ProbeResult[] = []
     const maxSteps = this.budget.walkSteps
     for await (const { met, covered, isCut = false } of this.engine.walkEach(requests, {
       walks,
@@ -164,12 +167,12 @@ export class Prober {
   }
 
   /** Shrinks a violation's bounds towards the variant's own. Prefers breadth-first search to walks, for a shortest path. */
-  async fewestFlags(found: Probe): Promise<Probe> {
+  async fewestFlags(found: ProbeResult): Promise<ProbeResult> {
     // Smaller bounds would need almost as many states, so the user would wait for the verdict several times.
     if (found.states > 2 * smallStates) return found
-    const isError = ({ broken }: Probe) => broken?.violation.kind === 'error'
-    const reproduces = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
-    const preferSearch = async (probe: Probe) => {
+    const isError = ({ broken }: ProbeResult) => broken?.violation.kind === 'error'
+    const reproduces = (probe: ProbeResult) => probe.broken !== null && isError(probe) === isError(found)
+    const preferSearch = async (probe: ProbeResult) => {
       if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > maxServers) return probe
       const explored = await this.explore(await this.boundsOfPath(probe), { states: quickStates })
       return reproduces(explored) ? explored : probe
@@ -180,17 +183,17 @@ export class Prober {
   }
 
   /** Shrinks the bounds at which the variant behaves differently from the spec. */
-  nearestDifference(found: Probe): Promise<Probe> {
+  nearestDifference(found: ProbeResult): Promise<ProbeResult> {
     return this.shrinkBounds(found, ({ covered }) => covered.exercised === true && isExercised(covered))
   }
 
   /** The flags that repeat a violation, when they are added to the command. */
-  flagsFor({ broken, walks, guided }: Probe): string {
+  flagsFor({ broken, walks, guided }: ProbeResult): string {
     return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}${guided ? ' --guided' : ''}`
   }
 
   /** The lowest bounds, down to the variant's own, in which a violation's path can be taken. */
-  private async boundsOfPath({ bounds, broken }: Probe): Promise<Bounds> {
+  private async boundsOfPath({ bounds, broken }: ProbeResult): Promise<Bounds> {
     if (broken === null || broken.violation.kind !== 'invariant') return bounds
     const fits = async (lower: Bounds) => {
       const walk = await this.engine.replayable({ ...this.request, bounds: this.withoutReductions(lower) })
@@ -207,7 +210,10 @@ export class Prober {
   }
 
   /** Greedily moves each bound towards the variant's own while the result reproduces. Lowering comes first: it makes the rest cheap. */
-  private async shrinkBounds(found: Probe, reproduces: (probe: Probe) => boolean): Promise<Probe> {
+  private async shrinkBounds(
+    found: ProbeResult,
+    reproduces: (probe: ProbeResult) => boolean,
+  ): Promise<ProbeResult> {
     const own = this.request.bounds
     const all = Object.entries(own)
     const below = all.filter(([name, value]) => found.bounds[name]! < value)
@@ -229,10 +235,10 @@ export class Prober {
   }
 
   private async findProbe(
-    reproduces: (probe: Probe) => boolean,
+    reproduces: (probe: ProbeResult) => boolean,
     all: readonly Bounds[],
-    { states, walks, guided = false }: Probe,
-  ): Promise<Probe | undefined> {
+    { states, walks, guided = false }: ProbeResult,
+  ): Promise<ProbeResult | undefined> {
     if (walks > 0)
       return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(reproduces)
     for (const bounds of all) {

@@ -13,7 +13,7 @@ import { type Bounds, boundsAbove, flagsBeyond, keyOfBounds } from '../larger-bo
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import { smallStates } from '../larger-bounds/small-corners.js'
 import type { Engine } from './engine.js'
-import { type Probe, Prober } from './prober.js'
+import { type ProbeResult, Prober } from './prober.js'
 import type { CompleteRun } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
@@ -38,13 +38,13 @@ export interface Task {
   readonly method: string
   /** Whether it only follows a lead. What it exercises doesn't reduce the effort of later stages. */
   readonly isLead?: true
-  run(stop: AbortSignal): Promise<readonly Probe[]>
+  run(stop: AbortSignal): Promise<readonly ProbeResult[]>
 }
 
 export class SearchState {
-  readonly probes: Probe[] = []
+  readonly probes: ProbeResult[] = []
   /** Those of them that have followed a lead. */
-  readonly ofLeads = new Set<Probe>()
+  readonly ofLeads = new Set<ProbeResult>()
   readonly budget: SearchBudget
   readonly prober: Prober
   readonly corners: readonly Corner[]
@@ -52,7 +52,7 @@ export class SearchState {
   /** The bounds with one more feature, if a part of the change is not exercised. */
   readonly features: readonly Bounds[]
   /** The smallest bounds that exercise a variant whose own bounds don't. */
-  nearest: Probe | undefined
+  nearest: ProbeResult | undefined
   /** Bounds at which the variant leaves the proof. The next stage begins there. */
   departure: Bounds | undefined
 
@@ -92,7 +92,7 @@ export class SearchState {
   }
 
   /** The probe that is closest to the variant's own bounds, among those that exercise it. */
-  findDifference(): Probe | undefined {
+  findDifference(): ProbeResult | undefined {
     const differing = this.probes.filter(isDifferent)
     return differing.find((each) => this.isNext(each) && each.states <= smallStates) ?? differing[0]
   }
@@ -146,7 +146,7 @@ export class SearchState {
     return [...this.corners.map(({ bounds }) => bounds), ...this.next]
   }
 
-  isNext({ bounds, isSmall }: Probe): boolean {
+  isNext({ bounds, isSmall }: ProbeResult): boolean {
     return !isSmall && !this.isCorner(bounds)
   }
 
@@ -154,7 +154,7 @@ export class SearchState {
     return this.corners.some((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
   }
 
-  probesAt(bounds: Bounds): readonly Probe[] {
+  probesAt(bounds: Bounds): readonly ProbeResult[] {
     return this.probes.filter((each) => keyOfBounds(each.bounds) === keyOfBounds(bounds))
   }
 
@@ -163,6 +163,7 @@ export class SearchState {
   }
 }
 
-export const isDifferent = ({ covered }: Probe): boolean => covered.exercised === true && isExercised(covered)
+export const isDifferent = ({ covered }: ProbeResult): boolean =>
+  covered.exercised === true && isExercised(covered)
 
 export const serversIn = ({ servers = 0 }: Bounds): number => Number(servers)

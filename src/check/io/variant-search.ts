@@ -32,7 +32,7 @@ import {
   isBroken,
   maxServers,
   oneThread,
-  type Probe,
+  type ProbeResult,
   probeOf,
   summarize,
 } from './prober.js'
@@ -40,7 +40,7 @@ import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-lar
 import { type SearchOptions, SearchState, serversIn, type Task } from './search-state.js'
 
 export const stages = ['sample', 'follow', 'widen', 'exhaust'] as const
-export type Stage = (typeof stages)[number]
+export type SearchStage = (typeof stages)[number]
 
 /** Plans probes from the results of the earlier ones. */
 type Batch = () => readonly Task[] | Promise<readonly Task[]>
@@ -80,7 +80,7 @@ export class VariantSearch extends SearchState {
   }
 
   /** Takes the probes of a stage in their order, up to the first violation. */
-  async take(stage: Stage): Promise<void> {
+  async take(stage: SearchStage): Promise<void> {
     const { signal, onProbe } = this.options
     const batches = this.options.isBrief ? this.briefBatches(stage) : this.batches(stage)
     for (const [at, plan] of batches.entries()) {
@@ -89,7 +89,7 @@ export class VariantSearch extends SearchState {
     }
   }
 
-  private batches(stage: Stage): readonly Batch[] {
+  private batches(stage: SearchStage): readonly Batch[] {
     return {
       sample: [
         () => nearDeparture(this),
@@ -114,7 +114,7 @@ export class VariantSearch extends SearchState {
     }[stage]
   }
 
-  private briefBatches(stage: Stage): readonly Batch[] {
+  private briefBatches(stage: SearchStage): readonly Batch[] {
     const corners = this.corners.map(({ bounds }) => bounds)
     return {
       sample: [() => this.walk([...this.features, ...corners], fewWalks)],
@@ -133,7 +133,7 @@ export class VariantSearch extends SearchState {
     const tasks = [...distinct].filter((task) => !this.taken.has(keyOf(task)) && this.hasBudgetFor(task))
     for (const task of tasks) this.taken.add(keyOf(task))
     const stop = new AbortController()
-    const started: Promise<readonly Probe[]>[] = []
+    const started: Promise<readonly ProbeResult[]>[] = []
     const startNext = (): void => {
       const running = stop.signal.aborted ? undefined : tasks[started.length]?.run(stop.signal)
       if (running === undefined) return
@@ -229,7 +229,7 @@ export class VariantSearch extends SearchState {
   private aroundFeatures(): readonly Task[] {
     const { model, result } = this.run
     const known = [result.covered, ...this.reliedOn]
-    const isNeeded = ({ covered }: Probe) =>
+    const isNeeded = ({ covered }: ProbeResult) =>
       testsMoreThan(covered, known) || (covered.exercised === true && !known.some((each) => each.exercised))
     const needed = this.features.filter((bounds) => this.probesAt(bounds).some(isNeeded))
     return needed.slice(0, maxFeatures).flatMap((feature) => {
@@ -324,9 +324,9 @@ export class VariantSearch extends SearchState {
     ]
   }
 
-  private async exploreNext(stop: AbortSignal): Promise<readonly Probe[]> {
+  private async exploreNext(stop: AbortSignal): Promise<readonly ProbeResult[]> {
     const { engine, run } = this
-    const probes: Probe[] = []
+    const probes: ProbeResult[] = []
     // As many states at all next bounds together as the run had, within limits.
     const deadline = { states: Math.min(400_000, this.budget.states, Math.max(50_000, run.result.distinct)) }
     const search = searchAbove(run, this.rankNext())

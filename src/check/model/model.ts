@@ -134,16 +134,16 @@ export interface Unreduced<State, Action> {
 }
 
 /** `opening`: steps before the first request or fault; `story`: all others. */
-export type Stage = 'opening' | 'story'
+export type ActionPhase = 'opening' | 'story'
 
 /** A model's actions by name. */
 export interface Vocabulary<State, Action> {
   /** Every name, with its stage. The steps of an opening are shown as one. */
-  readonly stages: Readonly<Record<string, Stage>>
+  readonly stages: Readonly<Record<string, ActionPhase>>
   /** The name of an action, or whatever is in its place. */
   nameOf(action: Action): string
   /** The result of the opening, in a few words. */
-  cameTo?(state: State): string
+  describeOpening?(state: State): string
 }
 
 /** A bounded liveness property: from every reachable state, some path without faults leads to a state that holds. */

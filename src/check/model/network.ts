@@ -5,7 +5,7 @@
  */
 import type { Part } from './in-parts.js'
 import type { Coverage } from '../coverage/coverage.js'
-import type { Exemption, Invariant, Stage, StepDescription } from './model.js'
+import type { Exemption, Invariant, ActionPhase, StepDescription } from './model.js'
 import type { ShownPart, ShownState } from './shown.js'
 
 /**
@@ -24,7 +24,7 @@ export interface Step<Local, Message, Note> {
   }[]
   /** Connections (lane 0) that the process closes. Messages on their way are lost, and the peer is notified. */
   readonly closes: readonly number[]
-  /** Facts for the world's history variables, such as a commit. `learn` records them. */
+  /** Facts for the world's history variables, such as a commit. `recordNote` records them. */
   readonly notes: readonly Note[]
   readonly rules: readonly string[]
 }
@@ -91,7 +91,7 @@ export interface Network<Local, Event, Message, World, Note, View> {
   /** The steps of the world: client requests, elections that are one step, crashes, restarts, cut links. */
   readonly worldSteps: WorldSteps<Event, World, View>
   /** The world after a note. */
-  learn(world: World, process: number, note: Note): World
+  recordNote(world: World, process: number, note: Note): World
   readonly invariants: NetworkInvariants<Local, World, View>
   /** Rules that the variant replaces: their invariants are skipped. */
   readonly replaced?: readonly string[]
@@ -131,9 +131,9 @@ export interface Network<Local, Event, Message, World, Note, View> {
   /** The variables of the world, by name. */
   showWorld(world: World): ShownState
   /** The names of all events that processes take by themselves and of all steps of the world (see {@link Vocabulary}). */
-  readonly stages?: Readonly<Record<string, Stage>>
+  readonly stages?: Readonly<Record<string, ActionPhase>>
   /** The result of the first steps, in a few words. */
-  cameTo?(locals: readonly Local[], world: World): string
+  describeOpening?(locals: readonly Local[], world: World): string
 }
 
 /**

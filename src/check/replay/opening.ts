@@ -14,14 +14,14 @@ export function openingOf(
   until = Infinity,
 ): Opening | null {
   const { vocabulary, processes } = model
-  if (vocabulary?.cameTo === undefined) return null
+  if (vocabulary?.describeOpening === undefined) return null
   const story = actions.findIndex((action) => vocabulary.stages[vocabulary.nameOf(action)] !== 'opening')
   const steps = Math.min(story, until - 1)
   if (steps < minSteps) return null
   const after = actions.slice(0, steps).reduce((state, action) => model.next(state, action), first)
   return {
     steps,
-    text: vocabulary.cameTo(after),
+    text: vocabulary.describeOpening(after),
     changes: changesBeside(changesBetween(model.show(first), model.show(after)), [], processes),
   }
 }

@@ -230,7 +230,7 @@ class Run {
     const step = this.running.step(process, this.locals[process]!, event)
     if (step === null) return [`${sid}: can't ${event.type}: ${this.show(process)}`]
     this.locals = this.locals.with(process, step.local)
-    this.world = step.notes.reduce((world, note) => this.running.learn(world, process, note), this.world)
+    this.world = step.notes.reduce((world, note) => this.running.recordNote(world, process, note), this.world)
     const { broken } = this.world
     if (broken !== null) throw new ElectionCommandError(`${broken.rule}: ${broken.found}`)
     const sends = step.notes.flatMap((note) => (note.type === 'sends' ? note.sends : []))

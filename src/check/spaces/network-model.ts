@@ -3,7 +3,7 @@
  * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
 import { excuseFor } from '../coverage/exemptions.js'
-import { canonical, deedOf, kindOf } from '../values/canonical.js'
+import { canonical, worldActionName, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, StepDescription, ToldMessage, TracedEvent } from '../model/model.js'
 import { channelName, formatPart } from '../model/changes.js'
 import type { ShownPart, ShownState } from '../model/shown.js'
@@ -145,7 +145,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
         return { name: 'lose', from: action.from, to: action.to }
       case 'world': {
         const events = worldSteps(state).get(canonical(action.action))?.events ?? []
-        return { name: deedOf(action.action, 'step'), ...fieldsOf(action.action), events }
+        return { name: worldActionName(action.action, 'step'), ...fieldsOf(action.action), events }
       }
     }
   }
@@ -171,7 +171,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     },
   }
 
-  const { goal, stages, cameTo, replaced = [] } = network
+  const { goal, stages, describeOpening, replaced = [] } = network
   const { lacks, isDone } = goal ?? {}
   return {
     name: network.name,
@@ -219,7 +219,9 @@ export function networkModel<Local, Event, Message, World, Note, View>(
           vocabulary: {
             stages: { ...stages, deliver: 'opening' as const, lose: 'story' as const },
             nameOf: nameOfAction,
-            ...(cameTo && { cameTo: ({ locals, world }: State) => cameTo(locals, world) }),
+            ...(describeOpening && {
+              describeOpening: ({ locals, world }: State) => describeOpening(locals, world),
+            }),
           },
         }),
   }
@@ -228,7 +230,9 @@ export function networkModel<Local, Event, Message, World, Note, View>(
 /** The name of an action. A user may have typed the action, so any field may be missing. */
 function nameOfAction(action: NetworkAction<unknown>): string {
   if (action.kind === 'local') return kindOf(action.event, JSON.stringify(action))
-  return action.kind === 'world' ? deedOf(action.action, 'step') : kindOf(action, JSON.stringify(action))
+  return action.kind === 'world'
+    ? worldActionName(action.action, 'step')
+    : kindOf(action, JSON.stringify(action))
 }
 
 /** A value's fields without its discriminator. */

@@ -268,7 +268,7 @@ export class NetworkSpace extends NetworkRow {
     for (let left = words[at++]!; left > 0; left--, at += 3)
       this.deliverLater(process, words[at]!, words[at + 1]!, words[at + 2]!)
     for (let left = words[at++]!; left > 0; left--)
-      this.put(this.worldSlot, tables.learn(this.next[this.worldSlot]!, words[at++]!))
+      this.put(this.worldSlot, tables.recordNote(this.next[this.worldSlot]!, words[at++]!))
   }
 
   /** Passes the successor in `next` to the caller, and resets `next` to `current`. */

@@ -58,7 +58,7 @@ export class NetworkStepper<Local, Event, Message, World, Note, View> {
       this.close(process, peer, arrives.includes(true))
     }
     for (const sent of step.sends) if (!isLast(sent)) this.send(process, sent.to, sent.lane, sent.message)
-    for (const note of step.notes) this.current = this.network.learn(this.current, process, note)
+    for (const note of step.notes) this.current = this.network.recordNote(this.current, process, note)
   }
 
   /** Loses the messages before the end of a connection. */

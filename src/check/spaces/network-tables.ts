@@ -153,11 +153,13 @@ export class NetworkTables extends NetworkValues {
   }
 
   /** The world after a note, by which a process reports an event such as a commit. `noteKey` is `note id * n + process`. */
-  learn(world: number, noteKey: number): number {
+  recordNote(world: number, noteKey: number): number {
     const known = this.learnt.get(world, noteKey)
     if (known !== -1) return known
     const note = this.notes.value(Math.floor(noteKey / this.n))
-    const after = this.worlds.intern(this.network.learn(this.worlds.value(world), noteKey % this.n, note))
+    const after = this.worlds.intern(
+      this.network.recordNote(this.worlds.value(world), noteKey % this.n, note),
+    )
     this.learnt.add(world, noteKey, after)
     return after
   }

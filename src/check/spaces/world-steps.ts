@@ -2,7 +2,7 @@
  * Memoizes the steps of a model's environment (the world), such as requests and crashes, for `NetworkSpace`. The cache key is an
  * "overview": the interned tuple of the world and its view of each process.
  */
-import { deedOf } from '../values/canonical.js'
+import { worldActionName } from '../values/canonical.js'
 import type { Exemption } from '../model/model.js'
 import { excuses } from '../coverage/exemptions.js'
 import type { WorldStep } from '../model/network.js'
@@ -73,7 +73,7 @@ export class CachedWorldSteps {
   }
 
   kindOf({ action, isFault }: WorldStep<unknown, unknown>): number {
-    return this.tables.kinds.of(deedOf(action, isFault ? 'fault' : 'world'))
+    return this.tables.kinds.of(worldActionName(action, isFault ? 'fault' : 'world'))
   }
 
   private make(overview: number): number {

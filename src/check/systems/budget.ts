@@ -15,7 +15,7 @@ export type BudgetedState<World, Kind extends string> = World & { readonly left:
 interface WorldFunctions<Local, World, View, Note, Step extends { readonly world: World }> {
   initial(): { readonly locals: readonly Local[]; readonly world: World }
   readonly worldSteps: readonly Steps<World, View, Step>[]
-  learn(world: World, process: number, note: Note): World
+  recordNote(world: World, process: number, note: Note): World
 }
 
 /** These functions within a budget. @param costOf the cost of a step; null if it is free */
@@ -54,8 +54,8 @@ export function withinBudget<
             steps(world, views).flatMap((step) => affordable(step, world, views) ?? []),
       ),
     ),
-    learn: (world: Known, process: number, note: Note): Known =>
-      withLeft(network.learn(world, process, note), world),
+    recordNote: (world: Known, process: number, note: Note): Known =>
+      withLeft(network.recordNote(world, process, note), world),
   }
 }
 

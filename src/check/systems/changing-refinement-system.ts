@@ -33,7 +33,7 @@ export const mappedChangingNetwork: typeof changingNetwork = (machines, setup) =
     observe: observeMember,
     reduce: withoutSpent,
   }
-  // The cast is safe: the environment copies the world's unknown fields, and hands all notes to `learn`.
+  // The cast is safe: the environment copies the world's unknown fields, and hands all notes to `recordNote`.
   return { ...network, ...withMapping(network, mapping) } as unknown as typeof network
 }
 

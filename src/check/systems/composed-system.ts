@@ -21,7 +21,7 @@ import {
   doneWith,
   withAllWrites,
 } from './ensemble-bounds.js'
-import { cameTo, composedStages } from './ensemble-stages.js'
+import { describeOpening, composedStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
 import { variedElection } from './election-system.js'
@@ -56,6 +56,6 @@ export function composedWithin(
       ...(canCommitAll ? { isDone: doneWith(bounds, goal.holds) } : {}),
     },
     stages: composedStages,
-    cameTo,
+    describeOpening,
   }
 }

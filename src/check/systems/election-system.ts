@@ -20,7 +20,7 @@ import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { channelName } from '../model/changes.js'
-import type { Stage, ToldMessage } from '../model/model.js'
+import type { ActionPhase, ToldMessage } from '../model/model.js'
 import type { Network, Step } from '../model/network.js'
 import { votersOf } from '../../../spec/quorum/quorum.js'
 import { variedQuorums } from './varied-quorums.js'
@@ -37,7 +37,7 @@ type ElectionSystem = Network<
 >
 
 /** Counterexamples show each `story` step. None of an election's steps is folded into their summarized opening. */
-const worldStages: Readonly<Record<ElectionWorldAction['type'], Stage>> = {
+const worldStages: Readonly<Record<ElectionWorldAction['type'], ActionPhase>> = {
   start: 'story',
   deliver: 'story',
   crash: 'story',
@@ -92,7 +92,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
     view: (process, local) => network.view(process, local),
     reaches: () => true,
     worldSteps: (world, views) => network.worldSteps(world, views),
-    learn: (world, process, note) => network.learn(world, process, note),
+    recordNote: (world, process, note) => network.recordNote(world, process, note),
     // Grouped by what they read: the environment (`world`), one server (`each`), two (`pair`), one and the world (`known`).
     invariants: {
       world: Object.entries(stepRules).map(([rule, name]) => ({

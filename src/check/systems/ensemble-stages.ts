@@ -4,9 +4,9 @@ import { isServing } from '../../../spec/ensemble/ensemble-invariants.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { WorldAction } from '../../../spec/ensemble/ensemble-world.js'
 import { serverName } from '../../../spec/quorum/server-name.js'
-import type { Stage } from '../model/model.js'
+import type { ActionPhase } from '../model/model.js'
 
-const worldStages: Readonly<Record<WorldAction['do'], Stage>> = {
+const worldStages: Readonly<Record<WorldAction['do'], ActionPhase>> = {
   elect: 'opening',
   join: 'opening',
   request: 'story',
@@ -22,7 +22,7 @@ const worldStages: Readonly<Record<WorldAction['do'], Stage>> = {
   hear: 'story',
 }
 
-export const ensembleStages: Readonly<Record<string, Stage>> = {
+export const ensembleStages: Readonly<Record<string, ActionPhase>> = {
   ...worldStages,
   WRITE: 'opening',
   LOG: 'opening',
@@ -30,10 +30,10 @@ export const ensembleStages: Readonly<Record<string, Stage>> = {
 }
 
 /** The epoch begins with a choice of disks. How servers start from there is the subject of this model. */
-export const broadcastStages: Readonly<Record<string, Stage>> = { ...ensembleStages, find: 'story' }
+export const broadcastStages: Readonly<Record<string, ActionPhase>> = { ...ensembleStages, find: 'story' }
 
 /** At first all servers are down. */
-export const composedStages: Readonly<Record<string, Stage>> = {
+export const composedStages: Readonly<Record<string, ActionPhase>> = {
   ...ensembleStages,
   start: 'opening',
   SETTLE: 'opening',
@@ -41,7 +41,7 @@ export const composedStages: Readonly<Record<string, Stage>> = {
 }
 
 /** The progress of the ensemble: `elected 3, followers synchronized`. */
-export function cameTo(locals: readonly (Server | ComposedLocal)[]): string {
+export function describeOpening(locals: readonly (Server | ComposedLocal)[]): string {
   const servers = locals.map((local) => ('server' in local ? local.server : local))
   const leaders = servers.filter(({ life }) => life === 'leading').map(({ peer }) => peer.sid)
   if (leaders.length === 0) return 'no leader yet'

@@ -24,7 +24,7 @@ import {
   excuseWithoutElections,
   withAllWrites,
 } from './ensemble-bounds.js'
-import { cameTo, ensembleStages } from './ensemble-stages.js'
+import { describeOpening, ensembleStages } from './ensemble-stages.js'
 import { symmetryOf } from './ensemble-symmetry.js'
 import { variedQuorums } from './varied-quorums.js'
 
@@ -71,7 +71,7 @@ export function ensembleOf(machines: Machines, bounds: Partial<Bounds & CounterL
         : {}),
     },
     stages: ensembleStages,
-    cameTo,
+    describeOpening,
     ...(all.symmetry ? { symmetry: symmetryOf<BudgetedWorld>(all) } : {}),
   }
 }

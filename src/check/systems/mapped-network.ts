@@ -16,7 +16,7 @@ export type MappedNote<Sight> = Seen | { readonly type: 'observed'; readonly see
 
 type Steps<World, Note> = Pick<
   Network<Server, Event, Packet, World, Note, never>,
-  'initial' | 'step' | 'learn'
+  'initial' | 'step' | 'recordNote'
 >
 
 interface Mapping<Sight> extends Refinement<Sight>, Pick<Protocol, 'lemmas'> {
@@ -39,14 +39,14 @@ export function withMapping<World, Sight>(
     step(process, server, event) {
       const step = network.step(process, server, event)
       if (step === null) return null
-      // A step reports the server's proof-relevant variables in a note. `learn` then advances the abstract state to match.
+      // A step reports the server's proof-relevant variables in a note. `recordNote` then advances the abstract state to match.
       const seen = mapping.observe(step.local, step.notes, server)
       const isNew = JSON.stringify(seen) !== JSON.stringify(mapping.observe(server, [], server))
       return isNew ? { ...step, notes: [...step.notes, { type: 'observed', seen } as const] } : step
     },
-    learn(world, process, note) {
+    recordNote(world, process, note) {
       const { abstract } = world
-      if (note.type !== 'observed') return { ...network.learn(world, process, note), abstract }
+      if (note.type !== 'observed') return { ...network.recordNote(world, process, note), abstract }
       if (typeof abstract === 'string') return world
       const next = mapping.follow(abstract, process + 1, note.seen)
       return next === abstract ? world : { ...world, abstract: kept(next) }

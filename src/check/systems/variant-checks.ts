@@ -109,10 +109,10 @@ export function networkWithChecks<Local, Event, Message, World extends object, N
       ? {}
       : { goal: goalOf(variantGoal, of[variantGoal.model]!, network.symmetry, goal?.excuse) }),
     // A world records only its first violation, so that of a replaced rule must not hide others.
-    learn(before, process, note) {
+    recordNote(before, process, note) {
       // A variant that serves uncommitted writes on purpose doesn't commit them by that.
       if (replaced.some((rule) => rule === (note as { readonly rule?: string }).rule)) return before
-      const after = network.learn(before, process, note)
+      const after = network.recordNote(before, process, note)
       const { broken } = after as RecordedViolation
       return broken === undefined || broken === null || isChecked(broken)
         ? after

@@ -139,7 +139,7 @@ export function watcher(
       // doesn't change again.
       const own = watches.flatMap((_, connection): WatcherAction[] => [
         ...places.flatMap((path) =>
-          requests.map((deed) => ({ kind: 'deed' as const, connection, path, deed })),
+          requests.map((request) => ({ kind: 'deed' as const, connection, path, deed: request })),
         ),
         { kind: 'lost', connection },
       ])

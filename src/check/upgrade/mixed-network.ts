@@ -47,7 +47,7 @@ export function mixedNetwork(
     old: withDroppedFields(buildFor(variant?.from), variant?.from),
     changed: buildFor(variant && { ...variant, replaces }),
   }
-  const { processes: names, stages, cameTo } = versions.changed
+  const { processes: names, stages, describeOpening } = versions.changed
   const setup = {
     rollout: withoutTree(parseRollout(upgrade)),
     names,
@@ -65,12 +65,12 @@ export function mixedNetwork(
       ...environmentOf(versions, setup, hasOwnQuorums),
     ]),
     stages: { ...stages, deploy: 'opening', upgrade: 'story', 'roll back': 'story' },
-    ...(cameTo && {
-      cameTo: (locals, world) =>
+    ...(describeOpening && {
+      describeOpening: (locals, world) =>
         `${formatMix(
           names,
           locals.map(({ isNew }) => isNew!),
-        )}; ${cameTo(locals, world)}`,
+        )}; ${describeOpening(locals, world)}`,
     }),
   }
   return withAcceptedWrites(mixed) as unknown as AnyNetwork

@@ -84,7 +84,7 @@ export function kindOf(value: unknown, other: string): string {
 }
 
 /** {@link kindOf} for an action of the environment, whose discriminator may be `do`. */
-export function deedOf(action: unknown, other: string): string {
-  const { do: deed } = Object(action) as { readonly do?: unknown }
-  return typeof deed === 'string' ? deed : kindOf(action, other)
+export function worldActionName(action: unknown, other: string): string {
+  const { do: name } = Object(action) as { readonly do?: unknown }
+  return typeof name === 'string' ? name : kindOf(action, other)
 }

@@ -18,9 +18,9 @@ export const rarerFeatures = (Object.keys(features) as Feature[]).filter(
 )
 
 /** `rarer` cases send valid requests too. `unusual` ones send raw bytes, or what no client library would. */
-export type Stage = 'ordinary' | 'rarer' | 'unusual'
+export type CaseRarity = 'ordinary' | 'rarer' | 'unusual'
 
-export function stageOf(each: Case): Stage {
+export function stageOf(each: Case): CaseRarity {
   if (each.kind === 'bytes' || each.destructive !== undefined || each.steps.some(hasOddInput))
     return 'unusual'
   // For an ACL of the scheme `ip`, the suite asks for its own address by `whoAmI`, which is a rarer operation.

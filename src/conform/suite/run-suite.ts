@@ -1,7 +1,7 @@
 /** The test runner of `zoospec conform`. It runs most cases one by one on the server (the "target"), and concurrently those that wait. */
 import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
-import { type Stage, stageOf } from './case-order.js'
+import { type CaseRarity, stageOf } from './case-order.js'
 import { qualifyLateExpiries } from './oracle/ended-sessions.js'
 import { findUnblamedOutages } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
@@ -80,7 +80,7 @@ export async function runSuite(
   const sizes = all.filter(([, each]) => isOfSizes(each))
   const together = all.filter((each) => !alone.includes(each) && !sizes.includes(each))
   const isEssential = ([, each]: Entry) => Number(classOfCase(each) === 'Essential')
-  const inStage = (stage: Stage) =>
+  const inStage = (stage: CaseRarity) =>
     together.filter(([, each]) => stageOf(each) === stage).sort((a, b) => isEssential(b) - isEssential(a))
   const ordinary = inStage('ordinary')
   // A server that can't be restarted gets the riskiest requests last: `ordinary` cases, then `rarer`, then `unusual` ones.

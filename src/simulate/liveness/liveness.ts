@@ -18,7 +18,7 @@ import { Deadlines } from './deadlines.js'
 import { Outages } from './outages.js'
 import { endOfFaults, extendFaults, isLoad, sparesQuorum } from './phase.js'
 import { type ProbeKind, probeLoads } from './probe-loads.js'
-import { Probe } from './probe.js'
+import { ProbeClient } from './probe.js'
 import { RestartingClient } from './restarting-client.js'
 
 /** What a run has exercised. */
@@ -56,7 +56,7 @@ export class Liveness {
   readonly outages: Outages
   private end: number
   private readonly deadlines: Deadlines
-  private readonly probes = new Map<Probe, ProbeConnection>()
+  private readonly probes = new Map<ProbeClient, ProbeConnection>()
   private readonly kinds = new Set<ProbeKind>()
   private readonly writers: Writer[] = []
   private readonly restarting: RestartingClient[] = []
@@ -144,7 +144,7 @@ export class Liveness {
           this.kinds.add(kind)
           if (this.isActive) this.deadlines.waits.answer.count++
         }
-        const probe = new Probe(link, {
+        const probe = new ProbeClient(link, {
           ...options,
           load: probeLoads[kind],
           limits,
@@ -265,7 +265,7 @@ export class Liveness {
     return !hasRole(member) && 2 * members.filter(hasRole).filter(isLinked).length <= schedule.servers
   }
 
-  private disconnected(probe: Probe): void {
+  private disconnected(probe: ProbeClient): void {
     const { order, queue } = this.ensemble
     const { sessionId } = probe
     const place = this.probes.get(probe)!
@@ -283,7 +283,7 @@ export class Liveness {
   }
 
   /** WIRE-92: whether other slow readers hold the memory for a reader's replies now. Its timeout begins after that. */
-  private waitsForRivals(probe: Probe): boolean {
+  private waitsForRivals(probe: ProbeClient): boolean {
     const { kind, member } = this.probes.get(probe)!
     return (
       probeLoads[kind].thinLink === 'down' &&
@@ -307,7 +307,7 @@ export class Liveness {
   }
 
   /** Whether the server must keep a probe's connection and session: no fault excuses it. Slow uploads may be closed (WIRE-92). */
-  private isProtected(probe: Probe): boolean {
+  private isProtected(probe: ProbeClient): boolean {
     const { kind, member, core } = this.probes.get(probe)!
     if (probe.sessionId === 0n || this.ensemble.handshakes.isAtRisk(probe.sessionId)) return false
     if (probe.isDead || probeLoads[kind].thinLink === 'up') return false

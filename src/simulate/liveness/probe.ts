@@ -27,7 +27,7 @@ interface ProbeOptions extends EnsembleClientOptions {
 const maxLastWait = 100
 const pingReplySize = 20
 
-export class Probe implements LinkListener {
+export class ProbeClient implements LinkListener {
   /** The time since which the probe has waited without progress; Infinity if everything is answered. */
   waitsSince: number
   /** The last time at which other readers held memory that its replies may need. */

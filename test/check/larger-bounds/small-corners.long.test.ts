@@ -3,7 +3,12 @@
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
 import { oneThread } from '../../../src/check/io/prober.js'
-import { type Stage, stages, searchBeyond, VariantSearch } from '../../../src/check/io/variant-search.js'
+import {
+  type SearchStage,
+  stages,
+  searchBeyond,
+  VariantSearch,
+} from '../../../src/check/io/variant-search.js'
 import { formatSmallCorners } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { type Bounds, isIncluded } from '../../../src/check/larger-bounds/raise-bounds.js'
 import {
@@ -130,7 +135,7 @@ const mistakes = Object.entries(needed).flatMap(([machine, actions]) =>
 /** No search reaches a third synchronization that has committed writes to log. */
 const isWithinReach = ([, action, occurrence]: Mistake) => action !== 'logCommitted' || occurrence < 3
 
-async function isFound(t: ExecutionContext, mistake: Mistake, taken: readonly Stage[]) {
+async function isFound(t: ExecutionContext, mistake: Mistake, taken: readonly SearchStage[]) {
   t.timeout(900_000)
   const request = { model: 'ensemble', bounds: own, variant: fileOf(t, mistake) }
   const result = await engine.runCheck(request, oneThread, () => {}, signal)

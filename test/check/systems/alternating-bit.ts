@@ -69,7 +69,7 @@ export function alternatingBit(
     view: (_, { count }) => count,
     reaches: () => true,
     worldSteps: () => [],
-    learn: (world) => world,
+    recordNote: (world) => world,
     invariants: {
       world: [],
       each: [],

@@ -38,7 +38,7 @@ test('ELECTION-80 to ELECTION-86: hold along random walks with crashes, an obser
         const step = system.step(process, before, event)
         if (step === null) return
         locals = locals.with(process, step.local)
-        world = step.notes.reduce((now, note) => system.learn(now, process, note), world)
+        world = step.notes.reduce((now, note) => system.recordNote(now, process, note), world)
         const { text, messages = [] } = system.tell(process, before, event, step)
         if (text !== '') for (const { as } of messages) told.add(as satisfies ToldMessage['as'])
       }
@@ -88,7 +88,7 @@ test('messages in flight are shown', (t) => {
   )
   t.is(start?.text, 'server 1 starts')
   const step = system.step(0, locals[0]!, start!.events[0]!.event)!
-  const after = step.notes.reduce((now, note) => system.learn(now, 0, note), start!.world)
+  const after = step.notes.reduce((now, note) => system.recordNote(now, 0, note), start!.world)
   t.deepEqual(system.showWorld(after), {
     'server 1 to server 2': ['looking (1, 0) in round 1'],
     'server 1 to server 3': ['looking (1, 0) in round 1'],

@@ -76,7 +76,7 @@ export function puppets(
         text: 'havoc',
         rules: [],
       })),
-    learn: (world) => world,
+    recordNote: (world) => world,
     invariants: { world: [], each: [], pair: [], known: [], views: [], all: [] },
     mayEnd: () => true,
     tell: (_, __, event) => ({ text: event.type, rules: [] }),

@@ -167,11 +167,11 @@ export const variant = defineVariant({
 
 test('a violation of a replaced rule does not hide later ones', (t) => {
   const variant = { ...asking, replaces: ['BROADCAST-79'] }
-  const { learn, initial, invariants } = networkWithChecks(ensemble(), variant, {})
+  const { recordNote, initial, invariants } = networkWithChecks(ensemble(), variant, {})
   const broken = (rule: string) => ({ type: 'broken' as const, rule, found: 'so it is' })
-  const before = learn(initial().world, 0, broken('BROADCAST-79'))
+  const before = recordNote(initial().world, 0, broken('BROADCAST-79'))
   t.is(before.broken, null)
-  t.is(learn(before, 0, broken('BROADCAST-51')).broken?.rule, 'BROADCAST-51')
+  t.is(recordNote(before, 0, broken('BROADCAST-51')).broken?.rule, 'BROADCAST-51')
   t.false(
     Object.values(invariants)
       .flat()

@@ -85,7 +85,7 @@ export function simpleNetwork(network: AnyNetwork): SimpleSystem {
       )
     }
     for (const sent of step.sends) if (!isLast(sent)) send(whole, process, sent.to, sent.lane, sent.message)
-    for (const note of step.notes) whole.world = network.learn(whole.world, process, note)
+    for (const note of step.notes) whole.world = network.recordNote(whole.world, process, note)
     return true
   }
 

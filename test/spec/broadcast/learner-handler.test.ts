@@ -6,7 +6,7 @@ import {
   firstStage,
   learnerHandlerMachine,
   type LearnerHandlerEvent,
-  type Stage,
+  type LearnerStage,
   stageAfter,
 } from '../../../spec/broadcast/learner-handler-machine.js'
 import type { LeaderContext } from '../../../spec/broadcast/leader-context.js'
@@ -20,7 +20,7 @@ test('BROADCAST-23 to BROADCAST-39: a stage is followed by the one that the mach
   t.is(firstStage, initialTransition(learnerHandlerMachine)[0].value)
   t.is(turns.length, 7)
   const events = [...new Set(turns.map(({ event }) => event))] as LearnerHandlerEvent['type'][]
-  const stages = Object.keys(learnerHandlerMachine.states) as Stage[]
+  const stages = Object.keys(learnerHandlerMachine.states) as LearnerStage[]
   for (const stage of stages) {
     for (const type of events) {
       const before = learnerHandlerMachine.resolveState({ value: stage })

@@ -103,8 +103,8 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
   'a sync drops watches': [
     'WATCHER-11',
     requests,
-    "say(rest, from, success(waiting, service, { op: 'sync'",
-    "say({ ...rest, watches: { ...rest.watches, persistent: new Map() } }, from, success(waiting, service, { op: 'sync'",
+    "sendReply(rest, from, success(waiting, service, { op: 'sync'",
+    "sendReply({ ...rest, watches: { ...rest.watches, persistent: new Map() } }, from, success(waiting, service, { op: 'sync'",
   ],
   'an unused container is reaped': ['TREE-86', tree, 'longest > 0 && ', ''],
   'a TTL counts from the creation': ['TREE-87', tree, 'BigInt(now - node.mtime)', 'BigInt(now - node.ctime)'],

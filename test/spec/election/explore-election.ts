@@ -28,7 +28,7 @@ function movesOf(network: BoundedElection, step: BoundedElection['step'] = netwo
     if (done === null) return null
     return {
       locals: state.locals.with(process, done.local),
-      world: done.notes.reduce((world, note) => network.learn(world, process, note), state.world),
+      world: done.notes.reduce((world, note) => network.recordNote(world, process, note), state.world),
     }
   }
   return (state: State): Move[] => {

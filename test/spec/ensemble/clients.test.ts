@@ -4,7 +4,7 @@ import test from 'ava'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
 import { ofWorld } from '../../../spec/ensemble/ensemble-invariants.js'
-import { ask, ignore, learn, newWorld, type World } from '../../../spec/ensemble/ensemble-world.js'
+import { ask, ignore, recordNote, newWorld, type World } from '../../../spec/ensemble/ensemble-world.js'
 
 const first: World = { ...newWorld([]), asked: [] }
 const asking = (...servers: readonly number[]): World => servers.reduce(ask, first)
@@ -12,7 +12,7 @@ const asking = (...servers: readonly number[]): World => servers.reduce(ask, fir
 /** The broken rules after the requests were committed in this order. */
 function brokenBy(world: World, ...requests: readonly number[]): readonly string[] {
   const txns = requests.map((request, at): Txn => ({ zxid: makeZxid(1, at + 1), request }))
-  const after = txns.reduce((known, txn) => learn(known, { type: 'committed', txn }), world)
+  const after = txns.reduce((known, txn) => recordNote(known, { type: 'committed', txn }), world)
   return ofWorld.filter(({ broken }) => broken(after) !== null).map(({ rule }) => rule)
 }
 
@@ -29,7 +29,7 @@ test('SERVICE-28: a write is committed once', (t) => {
 
 test('SERVICE-12: a leader ignores no request that it has not proposed', (t) => {
   const txn: Txn = { zxid: makeZxid(1, 1), request: 1 }
-  const proposed = learn(asking(1), { type: 'proposed', epoch: 1, txn })
+  const proposed = recordNote(asking(1), { type: 'proposed', epoch: 1, txn })
   t.is(ignore(proposed, 1).broken, null)
   t.is(ignore(asking(1), 1).broken?.rule, 'SERVICE-12')
 })

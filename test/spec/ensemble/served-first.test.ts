@@ -3,7 +3,7 @@
 import test from 'ava'
 import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
-import { commitServed, learn, newWorld } from '../../../spec/ensemble/ensemble-world.js'
+import { commitServed, recordNote, newWorld } from '../../../spec/ensemble/ensemble-world.js'
 import { named } from '../../../spec/notation/named.js'
 import type { QuorumRules } from '../../../spec/quorum/quorum.js'
 import { bring, chain, patch } from '../../../spec/variants/index.js'
@@ -76,7 +76,7 @@ const served = { type: 'served', rule: 'BROADCAST-74', epoch: 1, txns: [first] }
 
 test('BROADCAST-71: the next leader needs a write that only a follower has served', (t) => {
   const established = { type: 'established', epoch: 2, leader: 1, history: [] } as const
-  t.is(learn(commitServed(world, served), established).broken?.rule, 'BROADCAST-71')
+  t.is(recordNote(commitServed(world, served), established).broken?.rule, 'BROADCAST-71')
 })
 
 test("BROADCAST-74: serving commits only proposals of the server's epoch that continue the committed writes", (t) => {
@@ -89,5 +89,5 @@ test("BROADCAST-74: serving commits only proposals of the server's epoch that co
 
 test("after the leader's commit, the world doesn't show who served a write first", (t) => {
   const committed = { type: 'committed', txn: first } as const
-  t.deepEqual(learn(commitServed(world, served), committed), learn(world, committed))
+  t.deepEqual(recordNote(commitServed(world, served), committed), recordNote(world, committed))
 })

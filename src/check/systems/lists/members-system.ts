@@ -15,7 +15,7 @@ import { type BoundOptions, type BoundValues, withDefaults } from '../../model/m
 import type { Network, Step } from '../../model/network.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { costOf, excuseWithoutElections } from '../ensemble-bounds.js'
-import { cameTo, ensembleStages } from '../ensemble-stages.js'
+import { describeOpening, ensembleStages } from '../ensemble-stages.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
 
@@ -80,7 +80,7 @@ export function members(
       excuse: (world, views) => (messages ? excuseWithoutElections(world, views) : null),
     },
     stages: { ...ensembleStages, begin: 'opening', operate: 'story' },
-    cameTo,
+    describeOpening,
   }
 }
 

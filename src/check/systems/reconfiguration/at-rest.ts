@@ -12,7 +12,7 @@ import { StartFailure } from '../failed-start.js'
 
 type Ensemble = Pick<
   Network<Server, Event, Packet, World, Seen, never>,
-  'initial' | 'step' | 'events' | 'arrival' | 'learn' | 'isBusy'
+  'initial' | 'step' | 'events' | 'arrival' | 'recordNote' | 'isBusy'
 >
 
 interface RestingEnsemble<Known = World> {
@@ -61,7 +61,7 @@ function synchronize(
     if (step === null) throw new Error(`server ${process + 1} has no rule for ${event.type}`)
     locals[process] = step.local
     for (const { to, message } of step.sends) waiting.push({ from: process, to, packet: message })
-    for (const note of step.notes) world = network.learn(world, process, note)
+    for (const note of step.notes) world = network.recordNote(world, process, note)
   }
 
   function untilRest(): void {

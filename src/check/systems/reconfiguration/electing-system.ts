@@ -11,7 +11,7 @@ import type { Network } from '../../model/network.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { variedElection } from '../election-system.js'
 import { budgetOf, type ComposedBounds, defaultComposedBounds, withAllWrites } from '../ensemble-bounds.js'
-import { cameTo, composedStages } from '../ensemble-stages.js'
+import { describeOpening, composedStages } from '../ensemble-stages.js'
 import { machinesOf } from '../ensemble-system.js'
 import {
   type ChangeCost,
@@ -58,6 +58,6 @@ export function electing(
     coverage,
     goal: { ...network.goal, holds: withAllWrites(network.goal.holds) },
     stages: { ...composedStages, reconfigure: 'story', compete: 'story' },
-    cameTo,
+    describeOpening,
   }
 }

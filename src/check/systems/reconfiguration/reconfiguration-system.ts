@@ -19,7 +19,7 @@ import type { Network } from '../../model/network.js'
 import { canonical } from '../../values/canonical.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf, withAllWrites } from '../ensemble-bounds.js'
-import { cameTo, ensembleStages } from '../ensemble-stages.js'
+import { describeOpening, ensembleStages } from '../ensemble-stages.js'
 import { renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
@@ -134,7 +134,7 @@ export function reconfiguration(
       'take over': 'story',
       ...(hasOperator ? operatorStages : {}),
     },
-    cameTo,
+    describeOpening,
   }
 }
 

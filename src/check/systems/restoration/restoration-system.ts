@@ -18,7 +18,7 @@ import { coveredMachine } from '../../coverage/covered-steps.js'
 import type { Network } from '../../model/network.js'
 import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf, withAllWrites } from '../ensemble-bounds.js'
-import { cameTo, ensembleStages } from '../ensemble-stages.js'
+import { describeOpening, ensembleStages } from '../ensemble-stages.js'
 import { renamedSid, symmetryOf } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
@@ -91,7 +91,7 @@ export function restoration(given: Partial<RestorationBounds> = {}, variant?: Va
     ...(bounds.symmetry ? { symmetry: symmetryWithRestoration(bounds) } : {}),
     goal: { ...network.goal, holds: withAllWrites(network.goal.holds), excuse: excuseWithoutElections },
     stages: { ...ensembleStages, begin: 'opening', restore: 'story' },
-    cameTo,
+    describeOpening,
   }
 }
 

@@ -35,7 +35,7 @@ const ofSpec: Readonly<Record<string, ModeMeaning>> = {
 
 /** The requests on a path, and the changes at it and below it. */
 const steps: readonly WatcherStep[] = [
-  ...watchActions.map((deed) => ({ kind: 'deed' as const, connection: 0, path: 0, deed })),
+  ...watchActions.map((request) => ({ kind: 'deed' as const, connection: 0, path: 0, deed: request })),
   ...[0, 1].flatMap((path) => changes.map((type) => ({ kind: 'change' as const, type, path }))),
 ]
 
@@ -109,17 +109,18 @@ function exploreModes(
   return found
 }
 
-/** The watches that a client expects after a step. A `deed` is its own request. A notification consumes the one-time watch. */
+/** The watches that a client expects after a step. A notification consumes the one-time watch. */
 function heldAfter(meaning: ModeMeaning, step: WatcherStep, isTold: boolean): ModeMeaning {
   if (step.kind !== 'deed') return isTold ? { ...meaning, hasStandard: false } : meaning
-  const { deed } = step
-  if (deed.kind === 'remove') return nothing
-  if (deed.kind === 'add')
+  const { deed: request } = step
+  if (request.kind === 'remove') return nothing
+  if (request.kind === 'add')
     return {
       ...meaning,
-      lasting: deed.mode === AddWatchMode.persistent ? 'persistent' : 'persistentRecursive',
+      lasting: request.mode === AddWatchMode.persistent ? 'persistent' : 'persistentRecursive',
     }
-  if (deed.kind === 'set' && deed.list === 'persistent') return { ...meaning, lasting: 'persistent' }
-  if (deed.kind === 'set' && deed.list === 'recursive') return { ...meaning, lasting: 'persistentRecursive' }
+  if (request.kind === 'set' && request.list === 'persistent') return { ...meaning, lasting: 'persistent' }
+  if (request.kind === 'set' && request.list === 'recursive')
+    return { ...meaning, lasting: 'persistentRecursive' }
   return { ...meaning, hasStandard: true }
 }

@@ -13,7 +13,7 @@ export const isAway = (own: readonly PlainWatch[]): boolean =>
 
 /**
  * Updates what a disconnected client remembers of a path (an index into `paths`). A disconnect records its one-time watches, a
- * matching change becomes `missed`, and `back` clears both. A `deed` is a request. `modes` are the watches left on the server.
+ * matching change becomes `missed`, and `back` clears both. `modes` are the watches left on the server.
  */
 export function awaitedAfter(
   action: WatcherAction,

@@ -1,4 +1,4 @@
-/** The actions of the checker's model `watcher`, with their events and descriptions. A `deed` is a client's request on a path. */
+/** The actions of the checker's model `watcher`, with their events and descriptions. Stored counterexamples call a client's request `deed`. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { AddWatchMode, ErrorCode, EventType, WatcherType } from '../../../../spec/vocabulary/index.js'
 import * as model from '../../../../spec/watcher/watcher-model.js'
@@ -83,16 +83,18 @@ export function happen(
     return { watches: model.forget(watches, action.connection, effect), notifications: [] }
   const path = paths[action.path]!
   if (action.kind === 'change') return model.fire(watches, { type: action.type, path }, effect)
-  const { connection, deed } = action
-  switch (deed.kind) {
+  const { connection, deed: request } = action
+  switch (request.kind) {
     case 'read':
-      return model.register(watches, connection, { op: deed.op, path, watch: true }, deed.err, effect)
+      return model.register(watches, connection, { op: request.op, path, watch: true }, request.err, effect)
     case 'add':
-      return model.addWatch(watches, connection, path, deed.mode, effect)
+      return model.addWatch(watches, connection, path, request.mode, effect)
     case 'remove':
-      return model.removeWatches(watches, connection, path, deed.type, effect, { keepsWatchesByMode: true })
+      return model.removeWatches(watches, connection, path, request.type, effect, {
+        keepsWatchesByMode: true,
+      })
     case 'set': {
-      const list = (name: typeof deed.list) => (deed.list === name ? [path] : [])
+      const list = (name: typeof request.list) => (request.list === name ? [path] : [])
       const asked = {
         relativeZxid: seen,
         dataWatches: list('data'),
@@ -101,7 +103,7 @@ export function happen(
         persistentWatches: list('persistent'),
         persistentRecursiveWatches: list('recursive'),
       }
-      return model.setWatches(watches, connection, asked, () => nodeOf(deed.node), effect)
+      return model.setWatches(watches, connection, asked, () => nodeOf(request.node), effect)
     }
   }
 }
@@ -118,16 +120,23 @@ export function tracedEvent(action: WatcherAction): TracedEvent {
     return { name: action.kind, connection: action.connection }
   const path = paths[action.path]!
   if (action.kind === 'change') return { name: action.type, path }
-  const { connection, deed } = action
-  switch (deed.kind) {
+  const { connection, deed: request } = action
+  switch (request.kind) {
     case 'read':
-      return { name: deed.op, connection, path, err: deed.err }
+      return { name: request.op, connection, path, err: request.err }
     case 'add':
-      return { name: 'addWatch', connection, path, mode: deed.mode }
+      return { name: 'addWatch', connection, path, mode: request.mode }
     case 'remove':
-      return { name: 'removeWatches', connection, path, type: deed.type }
+      return { name: 'removeWatches', connection, path, type: request.type }
     case 'set':
-      return { name: 'setWatches', connection, path, list: deed.list, seen: Number(seen), node: deed.node }
+      return {
+        name: 'setWatches',
+        connection,
+        path,
+        list: request.list,
+        seen: Number(seen),
+        node: request.node,
+      }
   }
 }
 
@@ -136,19 +145,19 @@ export function formatAction(action: WatcherAction, format = formatCode): string
   if (action.kind === 'back') return `the client of connection ${action.connection + 1} is back`
   const path = paths[action.path]!
   if (action.kind === 'change') return `${path}: ${action.type}`
-  const { deed } = action
+  const { deed: request } = action
   const who = `connection ${action.connection + 1}`
-  switch (deed.kind) {
+  switch (request.kind) {
     case 'read':
-      return `${who}: ${deed.op} ${path} with a watch comes to ${format(ErrorCode, deed.err)}`
+      return `${who}: ${request.op} ${path} with a watch comes to ${format(ErrorCode, request.err)}`
     case 'add':
-      return `${who}: addWatch ${path} mode ${format(AddWatchMode, deed.mode)}`
+      return `${who}: addWatch ${path} mode ${format(AddWatchMode, request.mode)}`
     case 'remove':
-      return `${who}: removeWatches ${path} type ${format(WatcherType, deed.type)}`
+      return `${who}: removeWatches ${path} type ${format(WatcherType, request.type)}`
     case 'set': {
-      const { node } = deed
+      const { node } = request
       const was = node === null ? 'not there' : `of mzxid ${node.mzxid}, pzxid ${node.pzxid}`
-      return `${who}: setWatches from zxid ${seen}, ${deed.list} ${path}, which is ${was}`
+      return `${who}: setWatches from zxid ${seen}, ${request.list} ${path}, which is ${was}`
     }
   }
 }

@@ -4,7 +4,7 @@ import type { Picture, ServerPicture } from '../picture.js'
 
 const tellers: Readonly<Record<string, (maker: Animator) => string | null>> = {
   'BROADCAST-74': tellDifferentData,
-  'BROADCAST-77': tellRareWrite,
+  'BROADCAST-77': describeUnderReplicatedWrite,
   'BROADCAST-81': (maker) =>
     tellGap(maker) ??
     'The snapshot and the log on a server’s disk add up to data that the service never had.',
@@ -47,7 +47,7 @@ const repairs = ({ cut, servers }: Picture, started = servers): string[] => [
 ]
 
 /** A committed write that too few servers have on disk. */
-function tellRareWrite(maker: Animator): string | null {
+function describeUnderReplicatedWrite(maker: Animator): string | null {
   const picture = lastOf(maker)
   const { servers, clients, committed } = picture
   const owners = (write: string) => servers.filter((server) => hasOnDisk(server, write))

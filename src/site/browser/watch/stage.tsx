@@ -28,7 +28,7 @@ interface StageProps {
   act(command: string): void
 }
 
-export function Stage({ frame, flights, layout, selected, links, select, act }: StageProps) {
+export function AnimationStage({ frame, flights, layout, selected, links, select, act }: StageProps) {
   const { picture, actor } = frame
   const { width, height } = layout
   // In scenes with a tree, clients can change servers, so they stay in a fixed row. Otherwise each stands beside its server.

@@ -13,7 +13,7 @@ import { moveHeartbeats } from './heartbeats.js'
 import { LogsTable } from './logs-table.js'
 import { MessageMeanings, MessageDetails } from './message-details.js'
 import { moveMessages } from './moving-messages.js'
-import { type StageSelection, Stage } from './stage.js'
+import { type StageSelection, AnimationStage } from './stage.js'
 import { TimeLine } from './time-line.js'
 import { fading, usePlayer } from './use-player.js'
 
@@ -153,7 +153,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
       <div class="film">
         <div ref={box} class="stage-box">
           {recipe === undefined ? (
-            <Stage
+            <AnimationStage
               frame={frame}
               flights={flights}
               layout={layout}

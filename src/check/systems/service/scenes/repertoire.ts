@@ -8,7 +8,7 @@ import { isSameValue } from '../../../../core/machine/same-value.js'
 import { findAdded } from './added-operations.js'
 import { buildValues, varyEach, varyPairs } from './arguments.js'
 import { buildCatalogue, buildShortCatalogue, rareRequests, specSamples } from './catalogue.js'
-import { choose, Probe, type CandidateMove } from './choice.js'
+import { choose, MoveTrial, type CandidateMove } from './choice.js'
 import { faultsOf, formatMove, type Move, rareMoves, sends } from './moves.js'
 import { buildScenes, type Scene } from './scenes.js'
 
@@ -165,7 +165,7 @@ export class Repertoire {
         reaching: [...this.usual.keys()],
         changedOps: new Set(),
       }
-    const probe = new Probe(this.variant)
+    const probe = new MoveTrial(this.variant)
     const found = this.scenes
       .filter(({ catalogue }) => catalogue !== 'none')
       .flatMap((scene) => probe.findReaching(scene, this.movesOf(scene)))
