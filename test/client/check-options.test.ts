@@ -1,7 +1,7 @@
 /** Options that would be ignored are refused, since JavaScript has no compiler that finds them. */
 import test from 'ava'
 import type { Operation } from '../../src/client/client-types.js'
-import { type Client, connect } from '../../src/client/io/connect.js'
+import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 
 test('a version or a signal without its name, and an unknown option, are refused', async (t) => {
