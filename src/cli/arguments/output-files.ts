@@ -51,7 +51,7 @@ export function checkWritableFolder(folder: string, name: string): string {
 /** Writes a file, or reports the failure on standard error. */
 export function writeOrReport(file: string, text: string, { aside }: Output): boolean {
   try {
-    writeFileSync(reserveFile(file), text)
+    writeFileSync(reserveFile(file, 0o666), text)
     return true
   } catch (error) {
     aside.write(`${file} is not written: ${(error as Error).message}\n`)

@@ -6,7 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { AdminError, downloadSnapshot } from '../../server/io/admin-client/admin-client.js'
 import { backUpStopped } from '../../server/io/disk/stopped-data.js'
-import { findHeir, handOver } from '../../server/io/disk/file-owners.js'
+import { findHeir, handOver, privateMode } from '../../server/io/disk/file-owners.js'
 import { StorageError } from '../../server/storage/errors.js'
 import { fileName } from '../../server/storage/names.js'
 import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
@@ -86,12 +86,13 @@ async function save(
     if (before === undefined) return backUpStopped(target.data, resolve(folder), hasNoLogDir)
     const { tree, sessions } = buildTreeBefore(target.data, hasNoLogDir, before)
     const earlier = join(folder, fileName('snapshot', tree.lastProcessedZxid))
-    for (const chunk of writeSnapshot(tree, [...sessions])) appendFileSync(earlier, chunk)
+    for (const chunk of writeSnapshot(tree, [...sessions]))
+      appendFileSync(earlier, chunk, { mode: privateMode })
     return earlier
   }
   const file = join(folder, 'snapshot')
   await shownTransfer(output, 'received', (onProgress) =>
-    downloadSnapshot(target.address, () => createWriteStream(file), { onProgress }),
+    downloadSnapshot(target.address, () => createWriteStream(file, { mode: privateMode }), { onProgress }),
   )
   return file
 }

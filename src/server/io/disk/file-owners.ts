@@ -1,6 +1,6 @@
 /**
  * The owners of a data directory's files. A file that root creates goes to the owner of its folder, so that the service can use
- * it later. A missing permission is reported with the owner and this user.
+ * it later. Other users get no access to new files. A missing permission is reported with the owner and this user.
  */
 import fs, {
   openSync,
@@ -22,6 +22,9 @@ import { makeFolder } from '../../../base/io/make-folder.js'
 import { isForbidden } from '../../storage/errors.js'
 
 const sticky = 0o1000
+
+/** The mode of new files, which may contain znodes and their ACLs. The umask decides about the group. */
+export const privateMode = 0o660
 
 type Owner = Pick<Stats, 'uid' | 'gid'>
 
@@ -52,8 +55,8 @@ export function makeOwnedFolder(folder: string): void {
 }
 
 /** Creates a missing file for its heir, before the caller writes to it. An existing file, link or pipe stays as it is. @returns the path */
-export function reserveFile(path: string): string {
-  if (isRoot() && lstatSync(path, { throwIfNoEntry: false }) === undefined) closeSync(createFileSync(path))
+export function reserveFile(path: string, mode = privateMode): string {
+  if (lstatSync(path, { throwIfNoEntry: false }) === undefined) closeSync(createFileSync(path, mode))
   return path
 }
 
@@ -64,11 +67,11 @@ function ignoreUnsupported(error: unknown): void {
 }
 
 /** Creates or empties a file. Root must not follow a link of the heir, or it would hand over the target. @returns its descriptor */
-export function createFileSync(path: string): number {
+export function createFileSync(path: string, mode = privateMode): number {
   const heir = existsSync(dirname(path)) ? findHeir(path) : undefined
-  if (heir === undefined) return explainingOwner(() => openSync(path, 'w'))
+  if (heir === undefined) return explainingOwner(() => openSync(path, 'w', mode))
   rmSync(path, { force: true })
-  const fd = openSync(path, 'wx')
+  const fd = openSync(path, 'wx', mode)
   handOver(fd, heir)
   return fd
 }
@@ -76,9 +79,9 @@ export function createFileSync(path: string): number {
 /** Like {@link createFileSync}, for a serving server, which a hung disk must not block. */
 export async function createFile(path: string): Promise<number> {
   const heir = isRoot() ? await fs.promises.stat(dirname(path)).then(heirIn, () => undefined) : undefined
-  if (heir === undefined) return promisify(fs.open)(path, 'w').catch(rethrowWithOwner)
+  if (heir === undefined) return promisify(fs.open)(path, 'w', privateMode).catch(rethrowWithOwner)
   await fs.promises.rm(path, { force: true })
-  const fd = await promisify(fs.open)(path, 'wx')
+  const fd = await promisify(fs.open)(path, 'wx', privateMode)
   await promisify(fs.fchown)(fd, heir.uid, heir.gid).catch(ignoreUnsupported)
   return fd
 }
