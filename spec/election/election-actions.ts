@@ -18,7 +18,7 @@ import {
   type ServerState,
   type Vote,
 } from './election-types.js'
-import { firstVote, isBetter, nobody, serverOf, type VoteOrder } from './vote.js'
+import { firstVote, isBetter, nobody, serverOf, unknownZxid, type VoteOrder } from './vote.js'
 
 type Change = Partial<ElectionContext>
 type NotificationEvent = On<'NOTIFICATION'>
@@ -42,6 +42,12 @@ export function beginRound(context: ElectionContext, { history }: On<'START' | '
     supporters: [],
   }
   return { ...began, ...tellAll(began) }
+}
+
+/** Begins the next round as a server that may have lost its data (ELECTION-22). */
+export function abstain(context: ElectionContext): Change {
+  const history = { zxid: unknownZxid, peerEpoch: 0 }
+  return beginRound({ ...context, vote: context.last }, { type: 'LOOK', history })
 }
 
 /** Sends this server's current vote to every other voter (ELECTION-31). */

@@ -16,7 +16,15 @@ import {
   supportersOutside,
 } from './tally.js'
 import type { ElectionContext, Notification, On } from './election-types.js'
-import { isActive, isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote.js'
+import {
+  compareHistories,
+  isActive,
+  isBetter,
+  isJoining,
+  nobody,
+  unknownZxid,
+  type VoteOrder,
+} from './vote.js'
 
 type NotificationEvent = On<'NOTIFICATION'>
 
@@ -28,6 +36,14 @@ export function isFromNonVoter({ server }: ElectionContext, { from }: Notificati
 /** ELECTION-36: a looking sender needs an answer, or it would never learn of an existing leader. */
 export function isFromLooking(_: ElectionContext, { state }: NotificationEvent): boolean {
   return state === 'looking'
+}
+
+/**
+ * Whether an empty server learns that its ensemble has had a leader before (ELECTION-22). It may then have acknowledged
+ * writes on a disk that has been replaced since.
+ */
+export function disprovesNewEnsemble({ own }: ElectionContext, { vote }: NotificationEvent): boolean {
+  return own.origin === 'empty' && vote.peerEpoch > 0
 }
 
 /** Whether the sender is looking for a leader in an earlier round. Its vote may be stale, so it doesn't count (ELECTION-33). */
@@ -52,8 +68,18 @@ export function isIgnored(context: ElectionContext, notification: NotificationEv
   const { state, vote } = notification
   if (state === 'observing') return true
   if (!server.voters.includes(vote.leader) && !isFromObserverAhead(context, notification)) return true
+  if (endangersStandaloneData(context, notification)) return true
   return state === 'looking' && (own.zxid === unknownZxid || vote.zxid === unknownZxid)
 }
+
+/**
+ * Whether a vote could make a formerly standalone server follow a leader with other data (ELECTION-29). All of that server's
+ * writes were acknowledged, so it must drop none. A worse vote of a looking server is harmless, because it isn't adopted.
+ */
+const endangersStandaloneData = ({ own }: ElectionContext, { state, vote }: NotificationEvent): boolean =>
+  own.origin === 'standalone' &&
+  vote.zxid !== own.zxid &&
+  (state !== 'looking' || compareHistories(vote, own) > 0)
 
 /**
  * Whether this is a first vote in a later round, sent by an observer that doesn't know yet that it is being promoted to a
@@ -90,7 +116,7 @@ export function isBetterProposal(
 /**
  * Whether a notification is dropped while this server waits for a better vote, because the notification's vote isn't better
  * (ELECTION-44). That applies even if it has a later round or comes from a leader. Notifications from non-voters and from
- * earlier rounds aren't dropped, because their senders still need a response.
+ * earlier rounds aren't dropped, because their senders still need a response. Nor is a vote that shows an empty server that its ensemble isn't new.
  */
 export function isNothingBetter(
   context: ElectionContext,
@@ -99,6 +125,7 @@ export function isNothingBetter(
 ): boolean {
   return (
     !isFromNonVoter(context, notification) &&
+    !disprovesNewEnsemble(context, notification) &&
     !isLagging(context, notification) &&
     !isBetterThanMine(context, notification, order)
   )

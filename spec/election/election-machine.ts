@@ -30,6 +30,7 @@ export const electionSetup = setup({
     isFromNonVoter: when<'NOTIFICATION'>(guards.isFromNonVoter),
     isFromLooking: when<'NOTIFICATION'>(guards.isFromLooking),
     isFromDecided: when<'NOTIFICATION'>(guards.isFromDecided),
+    disprovesNewEnsemble: when<'NOTIFICATION'>(guards.disprovesNewEnsemble),
     isLagging: when<'NOTIFICATION'>(guards.isLagging),
     isIgnored: when<'NOTIFICATION'>(guards.isIgnored),
     isOfLaterRound: when<'NOTIFICATION'>(guards.isOfLaterRound),
@@ -43,6 +44,7 @@ export const electionSetup = setup({
   },
   actions: {
     beginRound: does<'START' | 'LOOK'>(actions.beginRound),
+    abstain: does(actions.abstain),
     nominate: does(actions.nominate),
     tellAll: does(actions.tellAll),
     adopt: does<'NOTIFICATION'>(actions.adopt),
@@ -130,6 +132,13 @@ export const electionConfig = {
             actions: 'answerNonVoter',
             description: "an observer's vote is answered, and never counts",
             meta: { rule: 'ELECTION-62', clause: 'a' },
+          },
+          {
+            guard: 'disprovesNewEnsemble',
+            target: '.counting',
+            actions: 'abstain',
+            description: 'it is empty, and others have had a leader: it may have lost its data',
+            meta: { rule: 'ELECTION-22', clause: 'b' },
           },
           {
             guard: 'isLagging',

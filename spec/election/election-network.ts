@@ -19,7 +19,7 @@ import { brokenByStep } from './election-invariants.js'
 import { type ElectionLocal, firstLocal, isLooking, queued, stepLocal, timeoutsOf } from './process-state.js'
 import { formatAction, type ElectionWorldAction } from './format-election-step.js'
 import { stepElection, type StepElection } from './step-election.js'
-import type { ElectionEvent, Ensemble, History, Send, Server, Vote } from './election-types.js'
+import type { ElectionEvent, Ensemble, History, OwnHistory, Send, Server, Vote } from './election-types.js'
 import { serverOf } from './vote.js'
 import { isWithin } from '../notation/is-within.js'
 
@@ -27,7 +27,7 @@ import { isWithin } from '../notation/is-within.js'
 export interface ElectionSetup {
   readonly ensemble: Ensemble
   /** Each server's initial epoch and last zxid, sorted by sid. Observers are included. */
-  readonly histories: readonly History[]
+  readonly histories: readonly OwnHistory[]
   /** The number of notifications that a channel holds; at least 1. */
   readonly capacity: number
   /** Whether the other servers resend their last notification to a server when it starts. */

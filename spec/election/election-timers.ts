@@ -73,7 +73,7 @@ export function nextTimeout(timers: ElectionTimers, value: string): Timeout | un
 
 export const beginsRound = (step: TakenStep): boolean =>
   step.value.startsWith('looking') &&
-  applies(step, 'ELECTION-23', 'ELECTION-24', 'ELECTION-34', 'ELECTION-77')
+  applies(step, 'ELECTION-22', 'ELECTION-23', 'ELECTION-24', 'ELECTION-34', 'ELECTION-77')
 
 /**
  * Whether a server may skip the wait for a better vote, because every voter has voted or is unreachable (ELECTION-49).
@@ -89,7 +89,9 @@ export function maySettleEarly(
   const { sid, voters, isVoter } = context.server
   const isUnreachable = (voter: number) => now - (failedAt.get(voter) ?? -Infinity) < wait
   const isAccountedFor = (voter: number) => voter === sid || voted.has(voter) || isUnreachable(voter)
-  return value === 'looking.settling' && isVoter && voters.every(isAccountedFor)
+  return (
+    value === 'looking.settling' && isVoter && context.own.origin !== 'empty' && voters.every(isAccountedFor)
+  )
 }
 
 /**

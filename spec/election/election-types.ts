@@ -15,6 +15,15 @@ export interface History {
   readonly peerEpoch: number
 }
 
+/** A server's own history, and what it knows about the data behind it. */
+export interface OwnHistory extends History {
+  /**
+   * Absent if the server has been in an ensemble, or was declared to be new. An `empty` server presumes that its ensemble is
+   * new too (ELECTION-22). A `standalone` one has writes that it made while it ran alone (ELECTION-29).
+   */
+  readonly origin?: 'empty' | 'standalone'
+}
+
 /** The proposed leader, and how recent its data is (ELECTION-11). */
 export interface Vote extends History {
   readonly leader: Sid
@@ -76,7 +85,7 @@ export interface ElectionContext {
   /** The number of this server's election round, Apache's `logicalclock`. It is 0 before the first round (ELECTION-16). */
   readonly round: number
   /** This server's own epoch and last zxid at the beginning of the round. */
-  readonly own: History
+  readonly own: OwnHistory
   /**
    * The server's current proposal while it looks for a leader, and its final vote afterwards. It is null before the first
    * round.
@@ -113,7 +122,7 @@ export const nothingKnown: Omit<ElectionContext, 'server' | 'outbox'> = {
 
 export type ElectionEvent =
   /** The server starts, or has lost its leader, and looks for a new one. */
-  | { readonly type: 'START' | 'LOOK'; readonly history: History }
+  | { readonly type: 'START' | 'LOOK'; readonly history: OwnHistory }
   | ({ readonly type: 'NOTIFICATION' } & Heard)
   /** Nothing has arrived for some time (ELECTION-35). */
   | { readonly type: 'RESEND' }
@@ -127,7 +136,7 @@ export type ElectionEvent =
    * The server's active or pending configuration has changed (ELECTION-77). If `history` is given, the next round uses it as
    * the server's epoch and last zxid.
    */
-  | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble; readonly history?: History }
+  | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble; readonly history?: OwnHistory }
   | { readonly type: 'CRASH' }
 
 export type On<Type extends ElectionEvent['type']> = Extract<ElectionEvent, { readonly type: Type }>

@@ -2,7 +2,7 @@
  * This is the part of the election model's state that lies outside the servers. It holds the notifications in flight, and
  * facts that the invariants need.
  */
-import type { History, Notification } from './election-types.js'
+import type { Notification, OwnHistory } from './election-types.js'
 
 /** The arrays in this state are indexed by "process", which is a server's position when the servers are sorted by sid. */
 export interface ElectionWorld {
@@ -14,7 +14,7 @@ export interface ElectionWorld {
    */
   readonly synchronized?: readonly boolean[]
   /** Each server's current epoch and last zxid. */
-  readonly histories: readonly History[]
+  readonly histories: readonly OwnHistory[]
   /** `channels[from][to]` lists the notifications that are in transit from one server to another, the oldest first. */
   readonly channels: readonly (readonly (readonly Notification[])[])[]
   /** `sent[from][to]` is the last notification sent. It is kept only if the model resends it to a restarted server (`repeats`). */

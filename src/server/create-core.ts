@@ -8,7 +8,7 @@ import type { ServerMetrics } from './metrics/server-metrics.js'
 import { connectSubsystems, type SubsystemOptions } from './subsystems.js'
 
 /** The parts that are passed on to the core unchanged. */
-type ForwardedPartName = 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
+type ForwardedPartName = 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid' | 'passwords'
 
 interface CoreParts extends Pick<ServerParts, ForwardedPartName>, SubsystemOptions {
   readonly outside: Outside
@@ -40,6 +40,7 @@ export function createCore(parts: CoreParts): ServerCore {
     tracer,
     isReadOnly,
     epochZxid,
+    passwords: parts.passwords,
     limits,
     clock,
     state,

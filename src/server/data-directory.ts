@@ -4,16 +4,19 @@
  * The order of calls is `open`, `recover`, `begin`, and at the end `close`, or `abandon` and `idle`, and then
  * `release`. An operator "declares" a server to be new with a file named `initialize`, which `begin` removes.
  */
-import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../base/platform/logger.js'
 import { formatPath } from '../base/text/format-path.js'
 import type { AssertionError } from '../core/assert.js'
 import { isDeclaredNew, removeDeclaration } from './storage/declared-new.js'
 import type { StorageError } from './storage/errors.js'
+import type { Passwords } from '../core/session/password.js'
 import type { SessionIds } from '../core/session/session-ids.js'
 import { FolderClaim } from './storage/folder-claim.js'
 import { type Folders, foldersOf, makeFolders } from './storage/folders.js'
 import { startSessionIds } from './storage/session-ids-file.js'
+import { startPasswords } from './storage/session-secret.js'
+import { markLogFolder, requireLogs } from './storage/log-folder.js'
 import { LogWriter } from './storage/log/log-writer.js'
 import type { RecoveryResult } from './storage/recovery.js'
 import { saveSnapshot, type SnapshotPlace } from './storage/snapshot/snapshot-file.js'
@@ -44,7 +47,7 @@ export interface DataDirectoryOptions {
 
 interface DirectoryData extends RecoveryResult {
   /** ELECTION-22: the directory is empty, and no operator has declared the server to be new. */
-  readonly mayBeLost: boolean
+  readonly isUndeclared: boolean
 }
 
 export class DataDirectory {
@@ -107,9 +110,19 @@ export class DataDirectory {
   async open(sid: number): Promise<SessionIds> {
     const { outside, config, logger } = this.options
     const { disk, clock } = outside
+    requireLogs(disk, this.folders)
     makeFolders(disk, this.folders, config.dataDirAutocreate)
     await this.claim.take(disk, this.folders, logger)
     return startSessionIds(disk, this.folders.snapshots, sid, clock.now())
+  }
+
+  /** The passwords of a standalone server. @param recovered the sessions in its data */
+  async startPasswords(firstId: SessionId, recovered: readonly SessionId[]): Promise<Passwords | undefined> {
+    const { outside } = this.options
+    const { disk, secret: newSecret } = outside
+    if (newSecret === undefined) return undefined
+    const hash = (text: string) => outside.hash('sha256', text)
+    return startPasswords({ disk, folder: this.folders.snapshots, hash, newSecret, firstId, recovered })
   }
 
   /** Unlocks the folders, so that another server may use them. */
@@ -131,6 +144,7 @@ export class DataDirectory {
       keepsDrafts: this.hasRecovered,
       ...(onApplied && { onApplied }),
     })
+    if (!this.hasRecovered) markLogFolder(disk, this.folders)
     this.hasRecovered = true
     // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
     for (const file of result.headlessLogs) {
@@ -140,8 +154,7 @@ export class DataDirectory {
       )
       disk.remove(file)
     }
-    const mayBeLost = result.isFresh && !config.dbAutocreate && !isDeclaredNew(disk, config)
-    return { ...result, mayBeLost }
+    return { ...result, isUndeclared: result.isFresh && !isDeclaredNew(disk, config) }
   }
 
   /** Saves a snapshot before the first log if need be, so that a restart knows that the log is complete. */

@@ -80,6 +80,11 @@ export interface Outside {
   readonly random: () => number
   /** For the hashes of paths, so that clients can't choose paths that collide. */
   readonly pathSeed?: number
+  /**
+   * 64 random hexadecimal digits that nobody can guess, for the passwords of a standalone server's sessions (SESSION-14c).
+   * A simulation has none, because it must be repeatable.
+   */
+  readonly secret?: string
   /** The base values of the server's limits; `fullScale` by default. */
   readonly scale?: Scale | undefined
   readonly hash: Hash

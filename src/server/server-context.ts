@@ -6,6 +6,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
 import type { SaslMechanism } from '../base/sasl/exchange.js'
+import type { Passwords } from '../core/session/password.js'
 import type { SessionTracker } from '../core/session/session-tracker.js'
 import type { Tracer } from './trace/trace-event.js'
 import { AuditLog } from './audit/audit-log.js'
@@ -50,6 +51,8 @@ export interface ServerParts {
   readonly isReadOnly?: boolean | undefined
   /** In an ensemble, the zxid that begins the epoch in which this member serves. */
   readonly epochZxid?: Zxid | undefined
+  /** SESSION-14c: absent where the passwords are Apache's. */
+  readonly passwords?: Passwords | undefined
   /** The data for four-letter words. */
   readonly inspection: Inspection
 }

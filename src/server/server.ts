@@ -14,6 +14,7 @@ import { adviceFor, reasonOf, StorageError } from './storage/errors.js'
 import { installRestored } from './storage/snapshot/install-snapshot.js'
 import { reportUnknownAcls } from './storage/recovery.js'
 import type { Tracer } from './trace/trace-event.js'
+import type { Passwords } from '../core/session/password.js'
 import type { SessionIds } from '../core/session/session-ids.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { AssertionGuard } from './assertion-guard.js'
@@ -71,6 +72,7 @@ export class Server implements RunningServer, LifeContext {
   core!: ServerCore
   readonly backup: Backup
   private ids!: SessionIds
+  private passwords: Passwords | undefined
   private replication!: LocalReplication
   /** Resumes the restoration of a backup once all earlier writes are applied. */
   private onIdle: (() => void) | undefined
@@ -181,9 +183,10 @@ export class Server implements RunningServer, LifeContext {
     this.step({ type: 'RECOVER' })
     this.ids = await this.directory.open(standaloneSid)
     const data = this.directory.recover()
-    if (data.mayBeLost) throw mayBeLost(config.dataDir)
+    if (data.isUndeclared && !config.dbAutocreate) throw mayBeLost(config.dataDir)
     const { tree, sessions, isFresh } = data
     await this.directory.begin(data.needsSnapshot, tree, [...sessions])
+    this.passwords = await this.directory.startPasswords(this.ids.upcoming, [...sessions.keys()])
     logger.info(
       {
         znodes: tree.size,
@@ -233,6 +236,7 @@ export class Server implements RunningServer, LifeContext {
       tree,
       recoveredSessions: found,
       ids,
+      passwords: this.passwords,
       begins,
       replicate: (proposer) =>
         (this.replication = new LocalReplication(directory.log, proposer, this.pacing())),

@@ -35,19 +35,20 @@ export class ServiceTrace {
   }
 
   /** A handshake has arrived. Before it, only a TLS certificate can have proved an identity other than `ip`. */
-  connect(connection: Connection): void {
+  connect(connection: Connection, isPasswordRight: boolean): void {
     const certified = connection.identities.filter(({ scheme }) => scheme !== 'ip')
     this.trace(connection, {
       type: 'connect',
       connection: connection.id,
       address: connection.ip,
       ...(certified.length === 0 ? {} : { certified }),
-      request: connection.session.handshake!,
+      request: withoutPassword(connection.session.handshake!, isPasswordRight),
     })
   }
 
   connected(connection: Connection, response: ConnectResponse): void {
-    this.trace(connection, { type: 'connected', connection: connection.id, response })
+    const shown = withoutPassword(response, response.sessionId !== 0n)
+    this.trace(connection, { type: 'connected', connection: connection.id, response: shown })
   }
 
   /** `request` is undefined if it couldn't be decoded. `isPathNull` marks a null path as the reason. */
@@ -139,6 +140,17 @@ export class ServiceTrace {
   private trace(connection: Connection | undefined, input: ServiceInput): void {
     const instance = connection === undefined ? 'server' : String(connection.id)
     this.tracer({ time: this.now(), subsystem: 'service', instance, input })
+  }
+}
+
+/** A trace reveals no secret password (SESSION-14c). It shows the public one in place of a right password, and zeros for a wrong one. */
+function withoutPassword<Message extends Pick<ConnectResponse, 'sessionId' | 'passwd'>>(
+  message: Message,
+  isRight: boolean,
+): Message {
+  return {
+    ...message,
+    passwd: isRight ? passwordOf(message.sessionId) : new Uint8Array(message.passwd.length),
   }
 }
 

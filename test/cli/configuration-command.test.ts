@@ -135,7 +135,7 @@ test('RECONFIGURATION-52: the check decides as a start does, by the log too, and
   t.regex(await verdict(), /^1 .*myid can't be read/)
 })
 
-test('RECONFIGURATION-52: the check refuses a standalone server beside the voters of a reconfig', async (t) => {
+test('RECONFIGURATION-52: the check refuses a standalone server beside other voters', async (t) => {
   const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const code = async (stored: string, ...lines: string[]) => {
@@ -149,8 +149,8 @@ test('RECONFIGURATION-52: the check refuses a standalone server beside the voter
   for (const lines of [[], ['server.1=other:2888:3888']]) {
     t.is(await code('1 2 3 @1.5', ...lines), 1)
     t.is(await code('2 @1.5', ...lines), 1)
-    t.is(await code('1 2o @1.5', ...lines), 0)
-    t.is(await code('1 2 3 @1.0', ...lines), 0)
+    t.is(await code('1 2o @1.5', ...lines), lines.length === 0 ? 1 : 0)
+    t.is(await code('1 2 3 @1.0', ...lines), 1)
   }
   // This is server 1, which a reconfig has removed, even if its zoo.cfg has only the line of the remaining voter.
   t.is(await code('2 @1.5', 'server.2=server2:2888:3888'), 1)

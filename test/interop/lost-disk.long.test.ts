@@ -18,6 +18,7 @@ for (const kinds of ensembles) {
   run(
     `ELECTION-22: an empty ${kinds[2]} with db.autocreate=false joins two ${kinds[0]} servers`,
     async (t) => {
+      // Advice: Set `db.autocreate=false`, so that an empty server doesn't vote until it has the data.
       const ensemble = await MixedEnsemble.of(kinds, (sid) => (sid === 3 ? ['db.autocreate=false'] : []))
       try {
         ensemble.start(1)

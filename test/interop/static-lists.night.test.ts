@@ -9,6 +9,7 @@ import { shipped } from '../support/procedures.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { ifInstalled } from '../support/skips.js'
+import { until as waitUntil } from '../support/until.js'
 
 const create = async (port: number, path: string): Promise<number> => {
   const client = await connectClient({ port, timeOut: 10_000 })
@@ -32,6 +33,7 @@ async function sees(ensemble: MixedEnsemble, { until, servers }: Extract<Operato
   return !modes.includes(undefined) && (until === 'serve' || modes.some((mode) => mode !== 'follower'))
 }
 
+// Advice: Start the server that has the data first, and then one empty server at a time.
 async function follow(ensemble: MixedEnsemble, step: OperatorStep): Promise<void> {
   if (step.do === 'wait') while (!(await sees(ensemble, step))) await sleep(100)
   for (const sid of step.servers) {
@@ -44,22 +46,35 @@ async function follow(ensemble: MixedEnsemble, step: OperatorStep): Promise<void
 for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
   const run = ifInstalled(kind !== 'apache' || isApacheInstalled, 'zookeeper', test.serial)
 
-  run(`BROADCAST-71: ${kind} loses all data when one server becomes three at once`, async (t) => {
-    t.timeout(180_000)
-    const ensemble = await MixedEnsemble.of([kind, kind, kind])
-    t.teardown(() => ensemble.stop())
-    ensemble.start(1, { list: [1] })
-    while ((await ensemble.mode(1)) !== 'standalone') await sleep(100)
-    t.is(await create(ensemble.clientPort(1), '/precious'), 0)
-    t.true(await exists(ensemble.clientPort(1), '/precious'))
-    await ensemble.kill(1)
-    // Server 1 needs a little longer than the empty ones.
-    for (const sid of [2, 3]) ensemble.start(sid)
-    await ensemble.untilServing(2, 3)
-    ensemble.start(1)
-    await ensemble.untilServing(1, 2, 3)
-    for (const sid of [1, 2, 3]) t.false(await exists(ensemble.clientPort(sid), '/precious'))
-  })
+  run(
+    `ELECTION-29: ${kind} ${kind === 'apache' ? 'loses' : 'keeps'} its data when one server becomes three at once`,
+    async (t) => {
+      t.timeout(180_000)
+      const ensemble = await MixedEnsemble.of([kind, kind, kind])
+      t.teardown(() => ensemble.stop())
+      ensemble.start(1, { list: [1] })
+      while ((await ensemble.mode(1)) !== 'standalone') await sleep(100)
+      t.is(await create(ensemble.clientPort(1), '/precious'), 0)
+      t.true(await exists(ensemble.clientPort(1), '/precious'))
+      await ensemble.kill(1)
+      // Server 1 needs a little longer than the empty ones.
+      for (const sid of [2, 3]) ensemble.start(sid)
+      await ensemble.untilServing(2, 3)
+      ensemble.start(1)
+      if (kind === 'zoospec') {
+        await waitUntil('server 1 explains its refusal', () => ensemble.output(1).includes('ELECTION-29'))
+        for (const sid of [2, 3]) await ensemble.kill(sid)
+        for (const sid of [2, 3]) ensemble.wipe(sid)
+        for (const sid of [2, 3]) {
+          ensemble.start(sid)
+          await ensemble.untilServing(1, sid)
+        }
+      }
+      await ensemble.untilServing(1, 2, 3)
+      for (const sid of [1, 2, 3])
+        t.is(await exists(ensemble.clientPort(sid), '/precious'), kind === 'zoospec')
+    },
+  )
 
   run(
     `RECONFIGURATION-82: ${kind} has two ensembles when a server is replaced that still runs`,

@@ -93,7 +93,7 @@ test.serial(
       for (const program of paths) compareVotes(program, programCoverage, stepElection)
     }
     t.deepEqual(coverage.missedOutcomes(electionMachine, specMachine), [])
-    const expected = [23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
+    const expected = [22, 23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
     for (const rule of expected) t.true(programCoverage.rules.has(`ELECTION-${rule}`), `ELECTION-${rule}`)
   },
 )

@@ -123,7 +123,7 @@ test('BROADCAST-41: a truncated log that keeps a later transaction serves nobody
     'trunc-keeps-the-first-transaction-behind',
   )
   const data = memberData(temporaryFolder(t), broken.MemberData)
-  await data.saveFirstSnapshot()
+  await data.acceptEpoch(1)
   for (const zxid of [1n, 2n, 3n]) data.append(transaction(zxid))
   await t.throwsAsync(data.truncate(1n), { message: /a truncated log ends where its leader says/ })
 })

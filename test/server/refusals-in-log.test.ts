@@ -37,10 +37,11 @@ test('a refused session is logged with its client and the reason', async (t) => 
   )
   t.is(expired['session'], formatHex(gone))
   t.regex(String(expired['peer']), /^127\.0\.0\.1:\d+$/)
+  const { sessionId } = await connectClient({ port })
   await (
-    await connectClient({ port, sessionId: gone, passwd: Buffer.alloc(16) })
+    await connectClient({ port, sessionId, passwd: Buffer.alloc(16) })
   ).closed
-  t.is((await fieldsOf(t, lines, /^session refused: wrong password/))['session'], formatHex(gone))
+  t.is((await fieldsOf(t, lines, /^session refused: wrong password/))['session'], formatHex(sessionId))
 })
 
 test('a connection that its session no longer uses is logged with the new one', async (t) => {

@@ -281,23 +281,27 @@ export const survivors: readonly Survivor[] = [
   ...because(
     'liveness only',
     'a lagging server learns of the round when votes are sent again (ELECTION-35)',
-  )('election/looking.NOTIFICATION#2/drop-action-answerLagging'),
+  )('election/looking.NOTIFICATION#3/drop-action-answerLagging'),
   ...because(
     'equivalent',
     'within the bounds, every zxid is known and every vote is for a voter; spec/election tests ELECTION-22 and ELECTION-32',
-  )('election/looking.NOTIFICATION#3/remove'),
+  )('election/looking.NOTIFICATION#4/remove'),
+  ...because(
+    'equivalent',
+    'within the bounds, no server is empty; spec/election tests ELECTION-22',
+  )('election/looking.NOTIFICATION#2/remove'),
   ...because(
     'equivalent',
     'the vote is still recorded (ELECTION-55), and counted when votes are sent again',
-  )('election/looking.NOTIFICATION#6/remove'),
+  )('election/looking.NOTIFICATION#7/remove'),
   ...because(
     'liveness only',
     'a server that adopted a vote has recorded it, settles, and notifies the elected server',
-  )('election/looking.NOTIFICATION#6/drop-action-record'),
+  )('election/looking.NOTIFICATION#7/drop-action-record'),
   ...because(
     'liveness only',
     'the server joins by votes from outside of its round instead (ELECTION-54)',
-  )('election/looking.NOTIFICATION#7/remove'),
+  )('election/looking.NOTIFICATION#8/remove'),
   ...because(
     'equivalent',
     'nothing depends on the wait (ELECTION-48): votes that arrive in it are sent again',

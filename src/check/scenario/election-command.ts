@@ -7,6 +7,7 @@
  *     groups 1,2,3 4,5,6             groups; weights stand before
  *     capacity 2                     how many notifications a channel holds; 1 unless said
  *     has 3 zxid=9 epoch=1           what a server has when it next looks
+ *     has 2 origin=empty             it was not declared to be new; also origin=standalone
  *     start 1 2                      also crash, settle, resend, look (gives up what it has settled on)
  *     deliver 1->2 3->2              the next notification from 1 to 2, then from 3 to 2
  *     deliver to 2                   what waits for 2 now
@@ -14,7 +15,13 @@
  *     lose 1->2                      what is in flight from 1 to 2 is lost
  *     establish 2                    a quorum has accepted the leader's epoch
  */
+import type { OwnHistory } from '../../../spec/election/election-types.js'
 import type { Sid } from '../../../spec/quorum/quorum.js'
+
+interface ServerData extends Pick<OwnHistory, 'origin'> {
+  readonly zxid?: number
+  readonly epoch?: number
+}
 
 /** From whom, to whom. */
 export interface Link {
@@ -27,7 +34,7 @@ export type ElectionCommand =
   | { readonly type: 'weights'; readonly weights: ReadonlyMap<Sid, number> }
   | { readonly type: 'groups'; readonly groups: readonly (readonly Sid[])[] }
   | { readonly type: 'capacity'; readonly capacity: number }
-  | { readonly type: 'has'; readonly sid: Sid; readonly zxid?: number; readonly epoch?: number }
+  | ({ readonly type: 'has'; readonly sid: Sid } & ServerData)
   | { readonly type: 'start' | 'crash' | 'look' | 'establish'; readonly sids: readonly Sid[] }
   | { readonly type: 'settle' | 'resend'; readonly sids: readonly Sid[] }
   | { readonly type: 'deliver' | 'lose'; readonly links: readonly Link[] }
@@ -81,13 +88,17 @@ function pair(word: string): [Sid, number] {
   return [number(key), number(value)]
 }
 
-function options(words: readonly string[]): { zxid?: number; epoch?: number } {
+function options(words: readonly string[]): ServerData {
   const given = new Map(words.map((word) => word.split('=') as [string, string | undefined]))
   for (const key of given.keys()) {
-    if (key !== 'zxid' && key !== 'epoch')
-      throw new ElectionCommandError(`unknown server option "${key}"; expected zxid or epoch`)
+    if (!['zxid', 'epoch', 'origin'].includes(key))
+      throw new ElectionCommandError(`unknown server option "${key}"; expected zxid, epoch or origin`)
   }
+  const origin = given.get('origin')
+  if (given.has('origin') && origin !== 'empty' && origin !== 'standalone')
+    throw new ElectionCommandError(`unknown origin "${origin ?? ''}"; expected empty or standalone`)
   return {
+    ...(origin === 'empty' || origin === 'standalone' ? { origin } : {}),
     ...(given.has('zxid') ? { zxid: number(given.get('zxid')) } : {}),
     ...(given.has('epoch') ? { epoch: number(given.get('epoch')) } : {}),
   }

@@ -149,9 +149,13 @@ class Run {
     return this.weights.size > 0 ? weighted(this.voters.map(member)) : majority(this.voters)
   }
 
-  private give({ sid, zxid, epoch }: Extract<ElectionCommand, { type: 'has' }>): string[] {
+  private give({ sid, zxid, epoch, origin }: Extract<ElectionCommand, { type: 'has' }>): string[] {
     const before = this.has.get(sid) ?? { zxid: 0, peerEpoch: 0 }
-    const after = { zxid: zxid ?? before.zxid, peerEpoch: epoch ?? before.peerEpoch }
+    const after = {
+      zxid: zxid ?? before.zxid,
+      peerEpoch: epoch ?? before.peerEpoch,
+      ...(origin && { origin }),
+    }
     this.has.set(sid, after)
     if (this.network !== undefined) {
       const histories = this.world.histories.with(this.processOf(sid), after)

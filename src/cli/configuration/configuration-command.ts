@@ -1,4 +1,5 @@
 /** `zoospec configuration`: prints the keys of `zoo.cfg`, from the table that reads them, or checks a file. */
+import { resolve } from 'node:path'
 import { TlsError } from '../../base/tls/tls-settings.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { ConfigError } from '../../server/config/config-error.js'
@@ -8,10 +9,14 @@ import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { clientSasl } from '../../server/io/client-sasl.js'
-import { checkStandalone, findOwnLine } from '../../server/io/disk/configuration-files.js'
+import { checkStandalone } from '../../server/io/disk/check-standalone.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
 import { StorageError } from '../../server/storage/errors.js'
+import { foldersOf } from '../../server/storage/folders.js'
+import { requireLogs } from '../../server/storage/log-folder.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { serverSettings } from '../serve/server-settings.js'
 import { applyFlags, settingFlags } from '../serve/setting-flags.js'
@@ -65,7 +70,13 @@ async function checkSettings(
     warnings.push(...read.warnings)
     warnings.push(...applyFlags(read, file, flags))
     reportOpenAccess(config, logger)
-    if (ensemble === undefined) checkStandalone(read, file, logger)
+    if (ensemble === undefined) {
+      checkStandalone(config.dataDir, read.alone, file, logger)
+      requireLogs(
+        new FileDisk(),
+        foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir)),
+      )
+    }
     // It loads a whole member.
     const sid =
       ensemble && (await import('./check-members.js')).checkMembers(read, ensemble, file, environment, logger)

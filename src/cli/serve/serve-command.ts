@@ -11,7 +11,8 @@ import type { OwnServer } from '../../server/io/admin/own-server.js'
 import type { HttpPort } from '../../server/io/admin/http-port.js'
 import { outliveReaders } from '../../server/io/log-stream.js'
 import { consoleLogger } from '../../server/io/logger.js'
-import { checkStandalone, findOwnLine } from '../../server/io/disk/configuration-files.js'
+import { checkStandalone } from '../../server/io/disk/check-standalone.js'
+import { findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid, startMember } from '../../server/io/member.js'
 import { auditStop, startAudited } from '../../server/io/server-audit.js'
 import { startServer } from '../../server/io/server.js'
@@ -69,7 +70,7 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   for (const [key, place] of settings.places) places.set(key, place)
   for (const warning of warnings) logger.warn({}, warning)
   const member = ensemble && { ensemble, sid: takeOwnLine(args, settings, ensemble, logger) }
-  if (member === undefined) checkStandalone(settings, file, logger)
+  if (member === undefined) checkStandalone(config.dataDir, settings.alone, file ?? 'the environment', logger)
   const traceFile = args.flags.trace
   const traceFailed = (message: string) => logger.error({}, message)
   const name = member && `server.${member.sid}`

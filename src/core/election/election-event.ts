@@ -1,6 +1,6 @@
 /** The events of `election-machine.ts`. `election.ts` derives them from the server's inputs and from the time. */
 import type { PeerState } from '../wire/peer/notification.js'
-import type { History, Vote } from './vote.js'
+import type { OwnHistory, Vote } from './vote.js'
 
 export interface PeerNotification {
   readonly from: bigint
@@ -10,9 +10,9 @@ export interface PeerNotification {
 }
 
 export type ElectionEvent =
-  | { readonly type: 'LOOK'; readonly history: History }
+  | { readonly type: 'LOOK'; readonly history: OwnHistory }
   /** The set of voters has changed while this server is looking for a leader (ELECTION-77). */
-  | { readonly type: 'RECONFIGURED'; readonly history: History }
+  | { readonly type: 'RECONFIGURED'; readonly history: OwnHistory }
   | { readonly type: 'NOTIFICATION'; readonly heard: PeerNotification }
   /** No notification has arrived for a while (ELECTION-35). */
   | { readonly type: 'RESEND' }

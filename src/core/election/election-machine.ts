@@ -39,6 +39,12 @@ export const electionMachine = setupMethods<VoterState, ElectionEvent>().createM
       on: {
         NOTIFICATION: [
           { guard: 'isFromNonVoter', actions: 'answerNonVoter', meta: { rule: 'ELECTION-62' } },
+          {
+            guard: 'disprovesNewEnsemble',
+            target: '.counting',
+            actions: 'abstain',
+            meta: { rule: 'ELECTION-22' },
+          },
           // The sender is in an earlier round. The answer lets it catch up.
           { guard: 'isLagging', actions: 'answerLagging', meta: { rule: 'ELECTION-33' } },
           // A vote is ignored if its sender is observing, its candidate isn't a voter, or either server may have lost its

@@ -1,11 +1,11 @@
 /** These types are the inputs that a server passes to its election, and the effects that it gets back and executes in order. */
 import type { Notification } from '../wire/peer/notification.js'
 import type { ElectionEvent } from './election-event.js'
-import type { History, Vote } from './vote.js'
+import type { OwnHistory, Vote } from './vote.js'
 
 export type ElectionInput =
   /** This server has started or has lost its leader, and must look for one (ELECTION-23, ELECTION-24). */
-  | { readonly type: 'LOOK'; readonly history: History }
+  | { readonly type: 'LOOK'; readonly history: OwnHistory }
   | { readonly type: 'HEARD'; readonly from: bigint; readonly notification: Notification }
   /** An attempt to connect to the server `sid` has failed (ELECTION-49). */
   | { readonly type: 'UNREACHABLE'; readonly sid: bigint }
@@ -14,7 +14,7 @@ export type ElectionInput =
   /** In a reconfiguration, the outgoing leader has chosen its successor, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: bigint }
   /** The set of voters has changed. If this server is looking for a leader, it begins a new round (ELECTION-77). */
-  | { readonly type: 'RESTART'; readonly history?: History }
+  | { readonly type: 'RESTART'; readonly history?: OwnHistory }
   /** Time has passed. */
   | { readonly type: 'TICK' }
 

@@ -14,7 +14,7 @@ import { electionMachine } from './election-machine.js'
 import type { ElectionOptions } from './election-options.js'
 import type { ElectionEffect, ElectionInput } from './election-steps.js'
 import { type RepetitionIntervals, ElectionTimes, finalizeWaitMs } from './election-times.js'
-import type { Vote } from './vote.js'
+import type { OwnHistory, Vote } from './vote.js'
 import { VoterState } from './voting.js'
 
 const machine = compile(electionMachine)
@@ -51,6 +51,11 @@ export class Election {
   /** This server's current vote while it looks for a leader, and afterwards its vote for the elected leader. */
   get vote(): Vote | undefined {
     return this.voting.vote
+  }
+
+  /** The data with which this server began its round. */
+  get history(): OwnHistory {
+    return this.voting.history
   }
 
   get round(): bigint {
@@ -144,11 +149,12 @@ export class Election {
 
   /**
    * ELECTION-49: skips the wait for a better vote if every voter has either voted or has just been found unreachable. An
-   * older failure to connect doesn't count, because that server may be running again.
+   * older failure to connect doesn't count, because that server may be running again. An empty server waits, because the
+   * votes that it has may be repetitions from the ensemble's first election.
    */
   private settleEarly(): void {
     const { options, voted } = this.voting
-    if (this.stateNumber !== settling || options.isObserver) return
+    if (this.stateNumber !== settling || options.isObserver || this.history.origin === 'empty') return
     for (const voter of options.voters) {
       if (voter === options.sid || voted.has(voter)) continue
       const failedAt = this.unreachableAt.get(voter)

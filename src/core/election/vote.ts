@@ -10,6 +10,12 @@ export interface History {
   readonly peerEpoch: bigint
 }
 
+/** A server's own history, and what it knows about the data behind it. */
+export interface OwnHistory extends History {
+  /** `empty`: it presumes that the ensemble is new (ELECTION-22). `standalone`: it wrote its data alone (ELECTION-29). */
+  readonly origin?: 'empty' | 'standalone'
+}
+
 /** A vote consists of the proposed leader's sid, epoch and last zxid (ELECTION-11). */
 export interface Vote extends History {
   readonly leader: bigint

@@ -15,7 +15,16 @@ import type { ElectionOptions } from './election-options.js'
 import type { SentNotification } from './election-steps.js'
 import type { ElectionTimes } from './election-times.js'
 import { isSettled, Tally } from './tally.js'
-import { type History, isGreater, isSameVote, nobody, observersVote, unknownZxid, type Vote } from './vote.js'
+import {
+  type History,
+  isGreater,
+  isSameVote,
+  nobody,
+  observersVote,
+  type OwnHistory,
+  unknownZxid,
+  type Vote,
+} from './vote.js'
 
 type NotificationEvent = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' }>
 
@@ -25,7 +34,7 @@ export class VoterState {
   /** This server's current vote while it looks for a leader, and afterwards its vote for the elected leader. */
   vote: Vote | undefined
   /** This server's epoch and last zxid at the beginning of the round. */
-  history: History = { zxid: 0n, peerEpoch: 0n }
+  history: OwnHistory = { zxid: 0n, peerEpoch: 0n }
   /**
    * The voters that elected the leader and haven't switched to another candidate. The set only matters if that leader is
    * this server, and only until its epoch is established.
@@ -57,6 +66,11 @@ export class VoterState {
     return heard.state === 'LOOKING'
   }
 
+  /** ELECTION-22: whether an empty server learns that its ensemble has had a leader before. */
+  disprovesNewEnsemble({ heard }: NotificationEvent): boolean {
+    return this.history.origin === 'empty' && heard.vote.peerEpoch > 0n
+  }
+
   /** ELECTION-33: whether the sender is in an earlier round. Its vote is stale, so it is answered and not counted. */
   isLagging({ heard }: NotificationEvent): boolean {
     return heard.state === 'LOOKING' && heard.round < this.round && !this.joinsAnyRound
@@ -70,6 +84,7 @@ export class VoterState {
     const { state, vote } = heard
     if (state === 'OBSERVING') return true
     if (!this.options.voters.has(vote.leader) && !this.isFromObserverAhead(heard)) return true
+    if (this.endangersStandaloneData(heard)) return true
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
@@ -88,7 +103,7 @@ export class VoterState {
 
   /** ELECTION-44 */
   isLaggingVoter(event: NotificationEvent): boolean {
-    return this.isLagging(event) && !this.isFromNonVoter(event)
+    return this.isLagging(event) && !this.isFromNonVoter(event) && !this.disprovesNewEnsemble(event)
   }
 
   /**
@@ -96,7 +111,12 @@ export class VoterState {
    * better is dropped even if it is from a later round or from a leader.
    */
   isNothingBetter(event: NotificationEvent): boolean {
-    return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
+    return (
+      !this.isFromNonVoter(event) &&
+      !this.disprovesNewEnsemble(event) &&
+      !this.isLagging(event) &&
+      !this.isBetterThanMine(event)
+    )
   }
 
   /**
@@ -145,7 +165,7 @@ export class VoterState {
    * ELECTION-23: begins the next round. The server drops the votes that it has received, and sends its first vote to the
    * other voters.
    */
-  beginRound({ history }: { readonly history: History }): void {
+  beginRound({ history }: { readonly history: OwnHistory }): void {
     const first = this.initialVote(history)
     this.previousVote = this.options.hasObservers ? (this.vote ?? first) : undefined
     this.round++
@@ -163,6 +183,12 @@ export class VoterState {
    */
   abandonRound(): void {
     this.vote = this.previousVote
+  }
+
+  /** ELECTION-22: begins the next round as a server that may have lost its data. */
+  abstain(): void {
+    this.abandonRound()
+    this.beginRound({ history: { zxid: unknownZxid, peerEpoch: 0n } })
   }
 
   /** ELECTION-31: sends this server's current vote to every other voter. */
@@ -308,6 +334,13 @@ export class VoterState {
   private isFromObserverAhead({ from, state, vote, round }: PeerNotification): boolean {
     const isFirstVote = state === 'LOOKING' && vote.zxid === observersVote.zxid
     return isFirstVote && round > this.round && !this.options.isActive(from)
+  }
+
+  /** ELECTION-29: whether a vote could make a formerly standalone server follow a leader with other data. */
+  private endangersStandaloneData({ state, vote }: PeerNotification): boolean {
+    const { origin, zxid, peerEpoch } = this.history
+    if (origin !== 'standalone' || vote.zxid === zxid) return false
+    return state !== 'LOOKING' || isGreater(vote, { leader: vote.leader, zxid, peerEpoch })
   }
 
   private endRound(): void {

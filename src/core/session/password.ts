@@ -1,6 +1,6 @@
 /**
- * Derives a session's password from its id, as Apache does, so that every server can verify it (SESSION-14). Anybody who
- * knows the id can therefore compute the password (SESSION-15).
+ * Derives a session's password from its id. The members of an ensemble do that as Apache does, so that every server can
+ * verify it (SESSION-14). Anybody who knows the id can therefore compute the password (SESSION-15).
  */
 import type { Bytes, SessionId } from '../../../spec/vocabulary/index.js'
 
@@ -9,7 +9,10 @@ const secret = 0xb341_5c00n
 const multiplier = 0x5_deec_e66dn
 const mask = (1n << 48n) - 1n
 
-/** SESSION-14: the password of a session. */
+/** Returns the passwords that a server accepts for a session. It gives the first one to the client. */
+export type Passwords = (id: SessionId) => readonly [Bytes, ...Bytes[]]
+
+/** SESSION-14: the password of a session in an ensemble. */
 export function passwordOf(id: SessionId): Bytes {
   const password = new Uint8Array(16)
   const view = new DataView(password.buffer)

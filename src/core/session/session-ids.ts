@@ -37,6 +37,11 @@ export class SessionIds {
     return id
   }
 
+  /** The id that `generate` returns next. */
+  get upcoming(): SessionId {
+    return this.next
+  }
+
   /** Whether the top byte of a session id is this server's sid, which means that this server issued the id. */
   isOwn(id: SessionId): boolean {
     return id >> 56n === this.next >> 56n

@@ -7,6 +7,7 @@ import type { Disk } from '../storage/disk.js'
 import { EpochFiles } from '../storage/epoch-files.js'
 import type { Folders } from '../storage/folders.js'
 import { finishInstalling, installRestored } from '../storage/snapshot/install-snapshot.js'
+import { markLogFolder } from '../storage/log-folder.js'
 import { lastZxidIn } from '../storage/last-zxid.js'
 import { receiveSnapshot } from '../storage/snapshot/receive-snapshot.js'
 import { saveSnapshot } from '../storage/snapshot/snapshot-file.js'
@@ -58,6 +59,7 @@ export async function restoreStoppedServer(
   const finishEpoch = isMember ? await epochs.prepareCurrent(epochOf(zxid)) : undefined
   installRestored(disk, folders, draft)
   await finishEpoch?.()
+  markLogFolder(disk, folders)
   return { zxid, znodes: tree.size }
 }
 

@@ -5,7 +5,7 @@ import type { ElectionEffect, ElectionInput } from '../../core/election/election
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
 import { withSharedNames, without } from '../../core/election/known-addresses.js'
 import { RepeatFilter } from '../../core/election/repeated-notifications.js'
-import { type History, unknownZxid } from '../../core/election/vote.js'
+import { type OwnHistory, unknownZxid } from '../../core/election/vote.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
@@ -14,10 +14,12 @@ import type { ServerConfig } from '../config/config.js'
 import { configText, type EnsembleConfig, serversText, verifierOf } from '../config/ensemble-config.js'
 import { ConfigError } from '../config/config-error.js'
 import { overrideRisk } from './list-refusal.js'
+import { explainAbstention } from './explain-abstention.js'
 import type { Configuration } from './configuration.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { ElectionPort } from './election-port.js'
 import type { ElectionService } from './ensemble-options.js'
+import type { OwnData } from './member-data.js'
 import { bothQuorums } from './membership.js'
 import type { MemberTrace } from './member-trace.js'
 import type { NameCache } from './name-cache.js'
@@ -35,7 +37,7 @@ interface ElectionServiceOptions {
   readonly trace?: MemberTrace | undefined
 }
 
-const noHistory: History = { zxid: 0n, peerEpoch: 0n }
+const noHistory: OwnHistory = { zxid: 0n, peerEpoch: 0n }
 
 /** Milliseconds between the TICK events of a running election. Unrelated to `tickTime`. */
 const tick = 20
@@ -92,6 +94,7 @@ class MemberElection implements ElectionService {
   private isWithdrawn = false
   /** The server's data when the search began. */
   private history = noHistory
+  private abstained: (() => void) | undefined
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
@@ -160,6 +163,12 @@ class MemberElection implements ElectionService {
     if (configuration.hasFailed) return // RECONFIGURATION-22
     if (configuration.active !== active) this.membersChanged()
     this.tell({ type: 'HEARD', from, notification })
+    if (this.history.origin === 'empty' && this.election.history.zxid === unknownZxid) {
+      this.history = this.election.history
+      this.abstained?.()
+      // The new round needs this notification too, and its sender may not repeat it at once (ELECTION-63).
+      this.tell({ type: 'HEARD', from, notification })
+    }
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
   }
 
@@ -211,23 +220,25 @@ class MemberElection implements ElectionService {
     })
   }
 
-  look({ zxid, epoch }: { readonly zxid: bigint; readonly epoch: number }): void {
+  look({ epoch, ...data }: OwnData, abstained?: () => void): void {
+    this.abstained = abstained
     this.isLooking = true
     this.isWithdrawn = false
     this.lookingSince = this.now()
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
     this.cancel ??= this.options.clock.every(tick, () => this.checkTimers())
-    this.history = { zxid, peerEpoch: BigInt(epoch) }
+    this.history = { ...data, peerEpoch: BigInt(epoch) }
     this.tell({ type: 'LOOK', history: this.claimedHistory })
   }
 
   /** RECONFIGURATION-48: a server that votes only in the pending configuration doesn't compete with its data. */
-  private get claimedHistory(): History {
+  private get claimedHistory(): OwnHistory {
     const { sid, configuration } = this.options
     const gainsVote =
       verifierOf(configuration.seen).isVoter(sid) && !verifierOf(configuration.active).isVoter(sid)
-    return gainsVote && this.history.zxid !== unknownZxid ? noHistory : this.history
+    const { zxid, origin } = this.history
+    return gainsVote && zxid !== unknownZxid && origin === undefined ? noHistory : this.history
   }
 
   withdraw(): void {
@@ -298,8 +309,14 @@ class MemberElection implements ElectionService {
     const { voters } = bothQuorums(active, seen)
     const votes = [...this.lastNotifications]
       .filter(([from]) => voters.has(from))
-      .map(([from, { state, leader }]) => `server ${from} is ${state} and votes for ${leader}`)
-    return [...votes, ...this.listNeeds(seenFile)].join('; ')
+      .map(([from, { state, leader, zxid }]) =>
+        zxid === unknownZxid
+          ? `server ${from} is empty and doesn't vote (see its log)`
+          : `server ${from} is ${state} and votes for ${leader}`,
+      )
+    const heard = [...this.lastNotifications.values()]
+    const abstention = explainAbstention(this.history, heard, this.options.config)
+    return [...votes, ...this.listNeeds(seenFile), ...abstention].join('; ')
   }
 
   /** Any client may read this, so it names no file. */

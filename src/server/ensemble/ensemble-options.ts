@@ -4,12 +4,16 @@ import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Outside } from '../outside.js'
 import type { Configuration } from './configuration.js'
+import type { OwnData } from './member-data.js'
 import type { MemberTrace } from './member-trace.js'
 import type { MemberEvents } from './role.js'
 
 export interface ElectionService {
-  /** Looks for a leader; `decided` is called with its sid. */
-  look(vote: { readonly zxid: bigint; readonly epoch: number }): void
+  /**
+   * Looks for a leader; `decided` is called with its sid.
+   * @param abstained called if an empty server learns that it may have lost its data (ELECTION-22)
+   */
+  look(data: OwnData, abstained?: () => void): void
   /** RECONFIGURATION-32: follows the leader that the last one has named, without votes; then `decided` is called. */
   named(leader: bigint): void
   /** A leader is established, or this server is up to date with one (ELECTION-58). */

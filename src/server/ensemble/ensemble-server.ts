@@ -230,7 +230,7 @@ export class EnsembleServer implements MemberContext {
 
   look(): void {
     this.role = undefined
-    this.search.begin(this.data)
+    this.search.begin(this.data, () => this.step({ type: 'FOUND_EMPTY' }))
   }
 
   serveReads(): void {

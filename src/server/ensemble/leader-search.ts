@@ -47,16 +47,23 @@ export class LeaderSearch {
     this.election!.withdraw?.()
   }
 
-  /** BROADCAST-15: starts an election with the last zxid and the current epoch as the vote, unless a successor was named. */
-  begin({ tree, epochs }: MemberData): void {
+  /**
+   * BROADCAST-15: starts an election with the last zxid and the current epoch as the vote, unless a successor was named.
+   * @param foundEmpty called before an empty server's data is marked as unknown (ELECTION-22)
+   */
+  begin(member: MemberData, foundEmpty: () => void): void {
     this.began = this.outside.clock.elapsed()
     this.availability.looks()
     const { nextLeader } = this
     this.nextLeader = undefined
     if (nextLeader !== undefined) return this.election!.named(nextLeader)
-    const [zxid, epoch] = [tree.lastProcessedZxid, epochs.current]
-    this.options.logger.info({ zxid: formatHex(zxid), epoch }, 'looking')
-    this.election!.look({ zxid, epoch })
+    const data = member.ownData
+    this.options.logger.info({ zxid: formatHex(data.zxid), epoch: data.epoch }, 'looking')
+    const abstained = (): void => {
+      foundEmpty()
+      member.markUnknown()
+    }
+    this.election!.look(data, abstained)
   }
 
   /** Whether the search has lasted long enough to enter read-only mode. */

@@ -213,7 +213,7 @@ export class LeaderService implements Role {
       case 'SEND_SNAPSHOT':
         return void links.sendSnapshot(effect.to, effect.upTo).catch((error: unknown) => parts.fail(error))
       case 'WRITE_ACCEPTED_EPOCH':
-        return this.durably(epochs.writeAccepted(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
+        return this.durably(this.parts.data.acceptEpoch(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
       case 'WRITE_CURRENT_EPOCH':
         return this.durably(epochs.writeCurrent(effect.epoch), { type: 'CURRENT_EPOCH_WRITTEN' })
       case 'APPEND':

@@ -137,7 +137,7 @@ export class LearnerService implements Role, LeaderListener {
         parts.trace?.learnerSent({ type: 'PING', touched: [] })
         return this.report(pingOverdueTicks)
       case 'WRITE_ACCEPTED_EPOCH':
-        return this.durably(data.epochs.writeAccepted(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
+        return this.durably(data.acceptEpoch(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
       case 'WRITE_CURRENT_EPOCH':
         if (this.confirmedConfig !== undefined) configuration.accept(this.confirmedConfig)
         if (configuration.hasFailed) return

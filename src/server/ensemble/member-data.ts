@@ -6,7 +6,7 @@ import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { CommittedLog } from '../../core/broadcast/committed-log.js'
 import type { Truncated } from '../../core/broadcast/truncated.js'
 import type { DatabaseAfter } from '../../core/broadcast/leaving.js'
-import { unknownZxid } from '../../core/election/vote.js'
+import { type OwnHistory, unknownZxid } from '../../core/election/vote.js'
 import { AssertionError } from '../../core/assert.js'
 import { adviceFor, reasonOf, StorageError } from '../storage/errors.js'
 import { EpochFiles } from '../storage/epoch-files.js'
@@ -34,6 +34,11 @@ interface MemberDataOptions extends Omit<DataDirectoryOptions, 'onLogged'> {
   readonly onAppend?: ((transaction: Transaction, after: Zxid) => void) | undefined
 }
 
+/** The data with which a server looks for a leader. */
+export interface OwnData extends Pick<OwnHistory, 'origin' | 'zxid'> {
+  readonly epoch: number
+}
+
 export class MemberData {
   tree!: DataTree
   /** Timeouts in milliseconds, as of the last role; while clients are served, {@link serveSessions} has them. */
@@ -49,6 +54,8 @@ export class MemberData {
   /** A summary of the tree that a leader's snapshot replaces. `installSnapshot` uses it to detect and save dropped writes. */
   private replaced: TreeMark | undefined
   private needsSnapshot = false
+  /** ELECTION-22: the disk has no data, and no operator has declared this server to be new. */
+  private isUndeclared = false
   /** The tree has transactions that are neither in the log nor in a snapshot. */
   private hasGap = false
   /** Durable effects that are under way: the next role waits for them. */
@@ -75,28 +82,51 @@ export class MemberData {
     this.replaced = undefined
     this.hasGap = false
     const data = this.directory.recover((transaction) => this.committedLog.add(transaction))
-    if (data.mayBeLost) this.markDataUnknown(data.tree)
     this.use(data.tree, new Map(data.sessions))
-    // With a snapshot of the empty tree, the next start would accept it as this server's data.
-    this.needsSnapshot = data.needsSnapshot && !data.mayBeLost
+    this.needsSnapshot = data.needsSnapshot
+    this.isUndeclared = data.isUndeclared
     this.lastLogged = data.tree.lastProcessedZxid
     this.epochs.load(this.lastLogged)
+    // A founder of the ensemble saves a snapshot before it accepts an epoch, so an epoch without one is that of an older ensemble.
+    if (this.isUndeclared && (!this.options.config.dbAutocreate || this.epochs.accepted > 0))
+      this.markUnknown()
   }
 
-  /** ELECTION-22: no operator has declared this server to be new. */
-  private markDataUnknown(tree: DataTree): void {
-    const { config, logger } = this.options
-    tree.lastProcessedZxid = unknownZxid
-    logger.warn(
-      { data: config.dataDir },
-      'the data directory is empty, and db.autocreate=false: this server does not vote until a leader has sent it the data; if it is new, create a file named initialize there and restart it',
+  /** ELECTION-22: this empty server may have lost its data. */
+  markUnknown(): void {
+    this.lastLogged = this.tree.lastProcessedZxid = unknownZxid
+    this.options.logger.info(
+      { data: this.options.config.dataDir },
+      'the data directory is empty: this server does not vote until a leader has sent it the data',
     )
+  }
+
+  /** What this server votes with (BROADCAST-15, ELECTION-22, ELECTION-29). */
+  get ownData(): OwnData {
+    const data = { zxid: this.tree.lastProcessedZxid, epoch: this.epochs.current }
+    if (this.isUndeclared && !this.isUnknown) return { ...data, origin: 'empty' }
+    return data.epoch === 0 && data.zxid > 0n ? { ...data, origin: 'standalone' } : data
   }
 
   /** Saves a snapshot before the first log, so that a restart knows that the log is complete. */
   async saveFirstSnapshot(): Promise<void> {
+    // With a snapshot of the empty tree, the next start would accept it as this server's data.
+    if (this.isUndeclared) return
     await this.directory.begin(this.needsSnapshot, this.tree, this.sessionEntries())
     this.needsSnapshot = false
+  }
+
+  /** Durable once it resolves. An empty server that still presumes its ensemble to be new becomes a founder (ELECTION-22). */
+  async acceptEpoch(epoch: number): Promise<void> {
+    if (this.ownData.origin === 'empty') {
+      this.isUndeclared = false
+      await this.explained(
+        "can't write a snapshot",
+        this.directory.folders.snapshots,
+        this.saveFirstSnapshot(),
+      )
+    }
+    await this.epochs.writeAccepted(epoch)
   }
 
   /** ELECTION-22: whether the tree is empty because the disk may be lost. */
@@ -255,7 +285,7 @@ export class MemberData {
     const transactions = isLoss ? await keepAll({ ...this.directory.place, folders }) : undefined
     await installSnapshot(this.directory.place, folders, this.tree, this.sessionEntries())
     this.replaced = undefined
-    this.hasGap = false
+    this.hasGap = this.needsSnapshot = this.isUndeclared = false
     reportDropped(transactions, this.options.logger)
     this.lastLogged = this.tree.lastProcessedZxid
     this.use(this.tree, this.sessions)

@@ -31,6 +31,8 @@ export type MemberEvent =
   | { type: 'ELECTED' }
   /** There is no leader for so long that the server serves reads. */
   | { type: 'LOOKED_IN_VAIN' }
+  /** It is empty, and has learned that it may have lost its data (ELECTION-22). */
+  | { type: 'FOUND_EMPTY' }
   /** Leading or learning is over. */
   | { type: 'LEFT' }
   /** Its disk has held up its writes as a leader, or its return to the election, for too long. */
@@ -77,7 +79,10 @@ export const memberMachine = setupMethods<MemberContext, MemberEvent>().createMa
                 },
               },
             },
-            readOnly: { exit: ['endReads'] },
+            readOnly: {
+              exit: ['endReads'],
+              on: { FOUND_EMPTY: { target: 'servingNobody', meta: { rule: 'SERVICE-80' } } },
+            },
           },
           on: {
             ELECTED: [

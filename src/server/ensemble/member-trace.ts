@@ -274,10 +274,10 @@ function electionInput(event: ElectionEvent, before: string): ElectionInput {
   switch (event.type) {
     case 'RECONFIGURED':
     case 'LOOK': {
-      const { zxid, peerEpoch } = event.history
+      const { peerEpoch, ...data } = event.history
       return {
         type: before === 'stopped' || event.type === 'RECONFIGURED' ? 'START' : 'LOOK',
-        history: { zxid, peerEpoch: Number(peerEpoch) },
+        history: { ...data, peerEpoch: Number(peerEpoch) },
       }
     }
     case 'NOTIFICATION': {

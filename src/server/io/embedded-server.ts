@@ -3,7 +3,7 @@
  * its own, and is gone when it is stopped.
  * @module
  */
-import type { Logger } from '../../base/platform/logger.js'
+import { type Logger, silent } from '../../base/platform/logger.js'
 import { checkAccess } from '../config/check-access.js'
 import { bareKey } from '../config/counting-lines.js'
 import { defaultConfig, type ServerConfig } from '../config/config.js'
@@ -11,6 +11,7 @@ import { ConfigError, setKey } from '../config/read-config.js'
 import type { RunningServer } from '../server.js'
 import { runFakedTicks } from '../../base/io/real-time.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
+import { checkStandalone } from './disk/check-standalone.js'
 import { startServer as startRunning } from './server.js'
 
 export type { Log, Logger } from '../../base/platform/logger.js'
@@ -98,6 +99,7 @@ export async function startServer(options: EmbeddedServerOptions = {}): Promise<
   const port = choose(options, 'port', config, 'clientPort') ?? (config.secureClientPort === null ? 0 : null)
   if (options.config?.['secureClientPortAddress'] === undefined) config.secureClientPortAddress = host
   const ownDataDir = choose(options, 'dataDir', config, 'dataDir')
+  if (ownDataDir !== undefined) checkStandalone(ownDataDir, undefined, 'config', logger ?? silent)
   const temporary = ownDataDir === undefined ? new ScratchFolder('server', false) : undefined
   const dataDir = ownDataDir ?? temporary!.path
   const run: Run = (plain, secure) => {

@@ -1,4 +1,5 @@
 /** Runs a standalone server in this process. */
+import { randomBytes } from 'node:crypto'
 import { resolve } from 'node:path'
 import { type Logger, silent } from '../../base/platform/logger.js'
 import { defaultConfig, type ServerConfig } from '../config/config.js'
@@ -73,6 +74,7 @@ export function outsideOf(config: ServerConfig, logger: Logger = silent, now?: (
     }),
     random: Math.random,
     pathSeed: (Math.random() * 2 ** 32) | 0,
+    secret: randomBytes(32).toString('hex'),
     hash: nodeHash,
     compression: nodeCompression,
     process: processInfo,

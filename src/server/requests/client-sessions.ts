@@ -12,7 +12,7 @@ import { counterOf, formatHex } from '../../core/tree/zxid.js'
 import type { ConnectRequest, SessionId } from '../../../spec/vocabulary/index.js'
 import type { ConnectionHost } from '../connection/connection-machine.js'
 import { sessionTimeouts } from '../config/config.js'
-import { passwordOf } from '../../core/session/password.js'
+import { passwordOf, type Passwords } from '../../core/session/password.js'
 import { type Client, SessionOrder } from '../pipeline/session-order.js'
 import { kindOf } from '../repeat-limit.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
@@ -54,7 +54,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     connection.session.beginHandshake(request, timeout)
     this.context.metrics.greeted.value++
     this.checkThrottle(request)
-    this.context.trace?.connect(connection)
+    this.context.trace?.connect(connection, this.isPasswordRight(connection.session.handshake!))
     connection.step({ type: 'CONNECT' })
   }
 
@@ -130,12 +130,12 @@ export class ClientSessions implements ConnectionHost<Client> {
     const request = connection.session.handshake!
     const { replication, sessions } = this.parts
     if (sessions.local?.has(request.sessionId) === true) return false // SESSION-91
-    return replication.revalidate !== undefined && isPasswordRight(request) // SESSION-53
+    return replication.revalidate !== undefined && this.isPasswordRight(request) // SESSION-53
   }
 
   canRenew(connection: Client): boolean {
     const request = connection.session.handshake!
-    return isPasswordRight(request) && this.parts.sessions.isOpen(request.sessionId) // SESSION-41, SESSION-42, AUTHENTICATION-11
+    return this.isPasswordRight(request) && this.parts.sessions.isOpen(request.sessionId) // SESSION-41, SESSION-42, AUTHENTICATION-11
   }
 
   createSession(connection: Client): void {
@@ -178,14 +178,14 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   sendSession(connection: Client): void {
     const { id, timeout } = connection.session
-    this.respond(connection, timeout, id, passwordOf(id)) // SESSION-18
+    this.respond(connection, timeout, id, this.passwordsOf(id)[0]) // SESSION-18
   }
 
   /** Responds with zeros for timeout, id and password, which the client reports as an expired session. */
   rejectSession(connection: Client): void {
-    const why = isPasswordRight(connection.session.handshake!)
-      ? 'it has expired or was closed'
-      : 'wrong password'
+    const request = connection.session.handshake!
+    const isWrong = this.parts.sessions.isOpen(request.sessionId) && !this.isPasswordRight(request)
+    const why = isWrong ? 'wrong password' : 'it has expired or was closed'
     this.context.warn('no-session', connection.logFields, `session refused: ${why}; connection closed`)
     connection.session.refuse()
     this.respond(connection, 0, 0n, noPassword) // SESSION-42, SERVICE-52, WIRE-25
@@ -282,13 +282,18 @@ export class ClientSessions implements ConnectionHost<Client> {
     connection.session.endHandshake()
     this.context.sent(connection)
   }
+
+  /** SESSION-41: whether a client has the password of its session. */
+  private isPasswordRight({ sessionId, passwd }: ConnectRequest): boolean {
+    return this.passwordsOf(sessionId).some((right) => equal(passwd, right))
+  }
+
+  private passwordsOf(id: SessionId): ReturnType<Passwords> {
+    return this.parts.passwords?.(id) ?? [passwordOf(id)]
+  }
 }
 
-/** SESSION-41: whether a client has the password of its session. */
-function isPasswordRight({ sessionId, passwd }: ConnectRequest): boolean {
-  return equal(passwd, passwordOf(sessionId))
-}
-
+/** Compares all bytes, so that the time of a refusal doesn't show how much of a password was right. */
 function equal(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, at) => byte === b[at])
+  return a.length === b.length && a.reduce((difference, byte, at) => difference | (byte ^ b[at]!), 0) === 0
 }

@@ -1,4 +1,4 @@
-/** With `db.autocreate=false`, a file `initialize` declares an empty data directory to be new (ELECTION-22). It counts once. */
+/** A file `initialize` declares an empty data directory to be new (ELECTION-22). It counts once. */
 import { type Disk, inFolder } from './disk.js'
 
 const name = 'initialize'
@@ -15,11 +15,13 @@ interface DataFolders {
 const foldersOf = ({ dataDir, dataLogDir }: DataFolders): string[] =>
   dataLogDir === null ? [dataDir] : [dataDir, dataLogDir]
 
+export const declarationIn = (folder: string): string => inFolder(folder, name)
+
 export function isDeclaredNew(disk: Disk, folders: DataFolders): boolean {
   return foldersOf(folders).some((folder) => disk.list(folder).includes(name))
 }
 
 /** Called once the server has data, so that the declaration doesn't count twice. */
 export function removeDeclaration(disk: Disk, folders: DataFolders): void {
-  for (const folder of foldersOf(folders)) disk.remove(inFolder(folder, name))
+  for (const folder of foldersOf(folders)) disk.remove(declarationIn(folder))
 }

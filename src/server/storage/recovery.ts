@@ -16,7 +16,7 @@ import { checkFolders, type Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
 import { readSnapshot, snapshotChunks } from './snapshot/read-snapshot.js'
 import { LogReplay } from './log/log-replay.js'
-import { logsAfter, type NamedFile, replacedFolder, sorted, unknownSnapshots } from './names.js'
+import { logsAfter, type NamedFile, sorted, unknownSnapshots } from './names.js'
 import { draftPrefix } from './snapshot/snapshot-file.js'
 import { finishInstalling } from './snapshot/install-snapshot.js'
 
@@ -66,12 +66,6 @@ export function recover(options: RecoveryOptions): RecoveryResult {
   options.onSnapshotLoaded?.()
   const logs = sorted('log', disk.list(folders.logs))
   if (zxid === undefined) checkWithoutSnapshot(options, logs)
-  else if (zxid > 0n && logs.length === 0 && !disk.list(folders.logs).includes(replacedFolder(zxid))) {
-    logger.warn(
-      { folder: formatPath(folders.logs) },
-      `no log found for snapshot ${formatHex(zxid)}; if the logs are elsewhere, stop the server and set dataLogDir`,
-    )
-  }
   const replay = new LogReplay({
     disk,
     logger,

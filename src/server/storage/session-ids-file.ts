@@ -11,6 +11,8 @@ import { decodeText } from '../../base/text/decode-text.js'
 const name = 'sessionIds'
 /** The minimum distance of two starts' base times, in milliseconds. Each millisecond leaves room for 65,536 ids. */
 const apart = 1000
+/** The number of ids after a start's first one that no later start uses. */
+export const idsPerStart = BigInt(apart) << 16n
 
 /** Stores this start's base time durably, and returns its id generator. `now` is in milliseconds. Throws a StorageError. */
 export async function startSessionIds(

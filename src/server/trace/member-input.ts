@@ -1,6 +1,7 @@
 /** The inputs of a trace's `election`, `learner` and `leader` events. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { RepetitionIntervals } from '../../core/election/election-times.js'
+import type { OwnHistory } from '../../core/election/vote.js'
 
 /** One member of a union for each of these types. */
 type Input<Type extends string, Fields = unknown> = Type extends unknown
@@ -10,7 +11,7 @@ type Input<Type extends string, Fields = unknown> = Type extends unknown
 export type ElectionInput =
   | Input<'ENSEMBLE', EnsembleInput & { intervals?: RepetitionIntervals }>
   | Input<'RECONFIGURED', EnsembleInput>
-  | Input<'START' | 'LOOK', { history: Omit<TracedVote, 'leader'> }>
+  | Input<'START' | 'LOOK', { history: Omit<TracedVote, 'leader'> & Pick<OwnHistory, 'origin'> }>
   | Input<'NOTIFICATION', Claim & { from: number }>
   | Input<'RESEND' | 'SETTLE'>
   | Input<'ESTABLISHED', { peerEpoch: number }>

@@ -2,6 +2,7 @@
 import { ConfigError } from '../../server/config/config-error.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { listFiles, readListFile, type StoredLists } from '../../server/ensemble/stored-lists.js'
+import { declarationIn } from '../../server/storage/declared-new.js'
 import type { SimulatedDisk } from '../simulated-disk.js'
 import { logDir } from './draw-settings.js'
 
@@ -30,9 +31,14 @@ export function startsAsStatic(lists: StoredLists): boolean {
 }
 
 /** RECONFIGURATION-53 */
-export function chooseList(disk: SimulatedDisk): void {
+export const chooseList = (disk: SimulatedDisk): void => touch(disk, `${dataDir}/${listFiles.chosen}`)
+
+/** ELECTION-22 */
+export const declareNew = (disk: SimulatedDisk): void => touch(disk, declarationIn(dataDir))
+
+function touch(disk: SimulatedDisk, path: string): void {
   disk.makeFolder(dataDir)
-  disk.create(`${dataDir}/${listFiles.chosen}`).close()
+  disk.create(path).close()
   disk.fsyncFolder(dataDir)
 }
 

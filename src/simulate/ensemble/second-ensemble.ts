@@ -7,7 +7,7 @@ import { ConfigError } from '../../server/config/config-error.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { copyHost } from './addresses.js'
 import { parseLines } from './config-file.js'
-import { chooseList, copyData } from './data-folder.js'
+import { chooseList, copyData, declareNew } from './data-folder.js'
 import { mapHosts, withWildcard } from './edit-list.js'
 import type { EventQueue } from './event-queue.js'
 import { copyServers, type DataCopy, type Schedule } from './fault.js'
@@ -68,9 +68,13 @@ export class SecondEnsemble {
         zooCfg.hasKey = reconfigEnabled && list !== 'wildcard'
       }
       const source = sources[at]
-      if (source === undefined) member.wipe()
-      else copyData(source.disk, member.disk, files)
-      if (source !== undefined) this.mayRefuse.add(member)
+      if (source === undefined) {
+        member.wipe()
+        declareNew(member.disk)
+      } else {
+        copyData(source.disk, member.disk, files)
+        this.mayRefuse.add(member)
+      }
       if (override && source !== undefined) this.override(member)
       member.start()
     }

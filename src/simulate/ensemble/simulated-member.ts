@@ -60,6 +60,8 @@ export class SimulatedMember {
   stoppedAt = -Infinity
   clientPort!: ClientPort
   disk = new SimulatedDisk()
+  /** The disk that `wipe` has replaced last. */
+  lostDisk: SimulatedDisk | undefined
   /** The lists of its last process. */
   kept: StoredLists
   readonly zooCfg: ConfigFolder
@@ -132,14 +134,6 @@ export class SimulatedMember {
   /** Changes keys of its `zoo.cfg`, for the next start. */
   editSettings(keys: Keys = {}): void {
     this.edits = { ...this.edits, ...keys }
-  }
-
-  /** ELECTION-22: an operator declares this server to be new, if its settings demand that. */
-  declareNew(): void {
-    if (this.options.config.dbAutocreate !== false) return
-    this.disk.makeFolder('/data')
-    this.disk.create('/data/initialize').close()
-    this.disk.fsyncFolder('/data')
   }
 
   start(): void {
@@ -289,7 +283,9 @@ export class SimulatedMember {
   /** Restarts the machine with an empty disk. */
   wipe(): void {
     this.crash('kill')
+    this.lostDisk = this.disk
     this.disk = new SimulatedDisk()
+    this.cutOff = undefined
     this.options.lostDisk?.()
   }
 

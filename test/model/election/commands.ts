@@ -1,11 +1,11 @@
 /** What can happen to a server in an election, and generators that aim at quorums, ties and deadlines. */
 import fc from 'fast-check'
-import type { Ensemble, Heard, History, ServerState, Vote } from '../../../spec/election/election-types.js'
+import type { Ensemble, Heard, OwnHistory, ServerState, Vote } from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'
 
 export type Command =
-  | { readonly type: 'LOOK'; readonly history: History }
+  | { readonly type: 'LOOK'; readonly history: OwnHistory }
   | ({ readonly type: 'NOTIFICATION' } & Heard)
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
   | { readonly type: 'NAMED'; readonly leader: number }
@@ -37,7 +37,7 @@ const ensembles: readonly Ensemble[] = [
   { quorums: [majority([2, 3, 5]), majority([1, 2, 4])], observers: [] },
 ]
 
-export const fresh: History = { zxid: 0, peerEpoch: 0 }
+export const fresh: OwnHistory = { zxid: 0, peerEpoch: 0 }
 export const look = (history = fresh): Command => ({ type: 'LOOK', history })
 export const tick = (ms: number): Command => ({ type: 'TICK', ms })
 export const hear = (from: number, state: ServerState, vote: Vote, round: number): Command => ({
@@ -51,6 +51,11 @@ export const hear = (from: number, state: ServerState, vote: Vote, round: number
 const anySid = fc.integer({ min: 1, max: 5 })
 const anyEnsemble = fc.constantFrom(...ensembles)
 const anyHistory = fc.record({ zxid: fc.constantFrom(-1, 0, 1, 2), peerEpoch: fc.nat(1) })
+/** The data of a server that has not been in an ensemble yet. */
+const newcomer = fc.constantFrom<OwnHistory>(
+  { ...fresh, origin: 'empty' },
+  { zxid: 1, peerEpoch: 0, origin: 'standalone' },
+)
 const anyVote = fc.record({ leader: anySid, zxid: fc.constantFrom(-1, 0, 1), peerEpoch: fc.nat(1) })
 const anyState = fc.constantFrom<ServerState>('looking', 'looking', 'following', 'leading', 'observing')
 const anyRound = fc.integer({ min: 1, max: 3 })
@@ -59,7 +64,7 @@ const unreachable = anySid.map((sid): Command => ({ type: 'UNREACHABLE', sid }))
 
 const anyCommand = fc.oneof(
   { arbitrary: fc.tuple(anySid, anyState, anyVote, anyRound).map((parts) => hear(...parts)), weight: 12 },
-  { arbitrary: anyHistory.map((history) => look(history)), weight: 3 },
+  { arbitrary: fc.oneof(anyHistory, newcomer).map((history) => look(history)), weight: 3 },
   { arbitrary: fc.constant(tick(120_000)), weight: 2 },
   { arbitrary: established, weight: 1 },
   { arbitrary: unreachable, weight: 1 },
@@ -70,7 +75,7 @@ export const anyProgram: fc.Arbitrary<Program> = fc.record({
   ensemble: anyEnsemble,
   sid: fc.integer({ min: 1, max: 4 }),
   commands: fc
-    .tuple(anyHistory, fc.array(anyCommand, { minLength: 5, maxLength: 40 }))
+    .tuple(fc.oneof(anyHistory, newcomer), fc.array(anyCommand, { minLength: 5, maxLength: 40 }))
     .map(([first, commands]) => [look(first), ...commands]),
 })
 

@@ -95,8 +95,8 @@ function buildOptions(server: Server): ElectionOptions {
 function toInput(command: Exclude<Command, { readonly type: 'CRASH' }>): ElectionInput {
   switch (command.type) {
     case 'LOOK': {
-      const { zxid, peerEpoch } = command.history
-      return { type: 'LOOK', history: { zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) } }
+      const { zxid, peerEpoch, ...origin } = command.history
+      return { type: 'LOOK', history: { ...origin, zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) } }
     }
     case 'NOTIFICATION':
       return { type: 'HEARD', from: BigInt(command.from), notification: { ...toWire(command), version: 2 } }

@@ -26,17 +26,17 @@ export const diskLife = fc.record({
 /** ELECTION-22: rejects if a start looks with another zxid than the rule has. */
 export async function compareDiskLife({ autocreate, starts }: ValueOf<typeof diskLife>): Promise<void> {
   const machines = new SimulatedMachines(new Random(1))
-  const found: number[] = []
+  const found: unknown[] = []
   const { config, ensemble } = configWith({ 'db.autocreate': autocreate })
   const elect = (): ElectionService => ({
-    look: ({ zxid }) => void found.push(Number(zxid)),
+    look: ({ zxid, origin }) => void found.push([Number(zxid), origin]),
     named: nothing,
     established: nothing,
     membersChanged: nothing,
     close: async () => {},
   })
   const member = machines.install(1, { config, ensemble: ensemble!, elect })
-  const expected: number[] = []
+  const expected: unknown[] = []
   let hasData = false
   for (const { wipe, declare } of starts) {
     if (wipe) member.wipe()
@@ -44,8 +44,8 @@ export async function compareDiskLife({ autocreate, starts }: ValueOf<typeof dis
       member.disk.makeFolder('/data')
       member.disk.create('/data/initialize').close()
     }
-    hasData = (hasData && !wipe) || autocreate || declare
-    expected.push(hasData ? 0 : unknownZxid)
+    hasData = (hasData && !wipe) || declare
+    expected.push(hasData ? [0, undefined] : autocreate ? [0, 'empty'] : [unknownZxid, undefined])
     member.start()
     await machines.pass(10_000, () => found.length === expected.length)
     assert.deepEqual(found, expected)

@@ -28,7 +28,7 @@ export function findPaths(sid: number): { paths: readonly Program[]; steps: read
 /** Rounds grow without end, so states count as one if they agree in what the guards mostly depend on. */
 function kindOf({ value, context }: SnapshotFrom<ElectionMachine>): string {
   const knowsLeader = context.established.some(({ state }) => state === 'leading')
-  return JSON.stringify([value, context.vote?.leader === 3, knowsLeader])
+  return JSON.stringify([value, context.vote?.leader === 3, knowsLeader, context.own.origin])
 }
 
 function listEvents(sid: number): readonly ElectionEvent[] {
@@ -46,7 +46,9 @@ function listEvents(sid: number): readonly ElectionEvent[] {
   )
   return [
     { type: 'START', history: fresh },
+    { type: 'START', history: { ...fresh, origin: 'empty' } },
     ...notifications,
+    { type: 'NOTIFICATION', from: 1, state: 'looking', vote: { leader: 1, zxid: 0, peerEpoch: 1 }, round: 1 },
     { type: 'SETTLE' },
     { type: 'RESEND' },
     { type: 'LOOK', history: fresh },

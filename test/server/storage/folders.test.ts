@@ -1,10 +1,9 @@
 /** ZOOKEEPER-2967: swapped or moved data folders are rejected. */
-import { copyFileSync, mkdirSync, readdirSync, renameSync, symlinkSync } from 'node:fs'
+import { copyFileSync, readdirSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { fill, pathsOf, refused, start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { logMessagesTo } from '../../support/loggers.js'
 
 test('a dataLogDir that is named when the logs are in dataDir already is refused', async (t) => {
   const dataDir = temporaryFolder(t)
@@ -54,20 +53,5 @@ test('two names of one folder are one folder', async (t) => {
   await fill(dataDir, [['a']])
   const server = await start(dataDir, { dataLogDir: other })
   t.deepEqual(pathsOf(server), ['/a'])
-  await server.stop()
-})
-
-test('snapshots without any log are opened, as after a restore, with a warning', async (t) => {
-  const dataDir = temporaryFolder(t)
-  const dataLogDir = temporaryFolder(t)
-  await fill(dataDir, [['a', 'b', 'c', 'd']], { dataLogDir, snapCount: 2 })
-  mkdirSync(join(dataDir, 'version-2'), { recursive: true })
-  const warnings: string[] = []
-  const server = await start(dataDir, {}, { logger: logMessagesTo(warnings, 'warn', 'error') })
-  t.is(warnings.length, 1)
-  t.regex(
-    warnings[0]!,
-    /no log found for snapshot 0x\d; if the logs are elsewhere, stop the server and set dataLogDir/,
-  )
   await server.stop()
 })

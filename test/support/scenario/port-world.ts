@@ -3,7 +3,6 @@
  * the scenario's settings. Its earlier history is ignored.
  */
 import type { Request, Stat } from '../../../spec/vocabulary/index.js'
-import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../../src/client/io/client-socket.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
@@ -15,6 +14,7 @@ const settlePath = '/settled'
 /** A server that has run other scenarios before: its zxids count from the start of this one. */
 export class PortWorld implements World {
   readonly names = new Map<bigint, string>()
+  private readonly passwords = new Map<bigint, Uint8Array>()
   private readonly connections: { name: string; client: Client; told: number }[] = []
   private readonly hungUp = new Set<Client>()
   private readonly port: number
@@ -46,7 +46,7 @@ export class PortWorld implements World {
   /** Ends all sessions and deletes all nodes, for the next scenario. */
   async end(): Promise<void> {
     for (const [id] of this.names) {
-      const client = await connectClient({ port: this.port, sessionId: id, passwd: passwordOf(id) })
+      const client = await connectClient({ port: this.port, sessionId: id, passwd: this.passwords.get(id) })
       if (client.sessionId !== 0n) await client.close()
     }
     await this.observer.request({
@@ -103,11 +103,12 @@ export class PortWorld implements World {
         lastZxidSeen: command.seen === 0n ? 0n : command.seen + this.first,
         timeOut: command.timeOut,
         sessionId,
-        passwd: command.wrongPassword || sessionId === 0n ? new Uint8Array(16) : passwordOf(sessionId),
+        passwd: (command.wrongPassword ? undefined : this.passwords.get(sessionId)) ?? new Uint8Array(16),
       })
       .catch(() => undefined)
     if (response === undefined || response.timeOut <= 0) return client.closed
     if (sessionId === 0n) this.names.set(response.sessionId, command.client)
+    this.passwords.set(response.sessionId, response.passwd)
   }
 
   /** Waits for all replies, and then for everything that the requests have caused. */

@@ -14,7 +14,6 @@ import type { ServerConfig } from '../../../src/server/config/config.js'
 import { SessionNamer } from './session-names.js'
 import { scenarioStart, withSetting } from './scenario-settings.js'
 import { type WorldOutput, type World, performInTurns } from './scenario-world.js'
-import { passwordOf } from '../../../spec/session/password.js'
 import { newFolder, removeFolder } from '../folders.js'
 
 /** A server that runs, whole or without its quorum. */
@@ -40,6 +39,7 @@ export class ServerWorld implements World {
   expired: string[] = []
   readonly start = undefined as number | undefined
   private readonly naming = new SessionNamer()
+  private readonly passwords = new Map<bigint, Uint8Array>()
   private readonly connections: ConnectedClient[] = []
   /** Clients that dropped their connections themselves. */
   private readonly hungUp = new Set<Client>()
@@ -137,17 +137,20 @@ export class ServerWorld implements World {
     const client = await openClient({ port: server.port })
     this.connections.push({ name: command.client, client, told: 0, asked: 0 })
     const sessionId = command.session === undefined ? 0n : this.naming.of(command.session)
-    const isBlank = sessionId === 0n || command.wrongPassword
+    const passwd = command.wrongPassword ? undefined : this.passwords.get(sessionId)
     const response = await client
       .greet({
         lastZxidSeen: command.seen,
         timeOut: command.timeOut,
         sessionId,
-        passwd: isBlank ? new Uint8Array(16) : passwordOf(sessionId),
+        passwd: passwd ?? new Uint8Array(16),
         readOnly: command.readOnly,
       })
       .catch(() => undefined)
-    if (sessionId === 0n && response !== undefined) this.naming.given(command.client, response.sessionId)
+    if (sessionId === 0n && response !== undefined) {
+      this.naming.given(command.client, response.sessionId)
+      this.passwords.set(response.sessionId, response.passwd)
+    }
     if (response === undefined || response.timeOut <= 0) await client.closed
   }
 

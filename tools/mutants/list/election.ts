@@ -150,8 +150,8 @@ export const electionMutants: readonly Mutant[] = [
     [
       'settles-before-all-have-voted',
       'election',
-      'if (this.stateNumber !== settling || options.isObserver)\n            return;',
-      "if (this.stateNumber !== settling || options.isObserver)\n            return;\n        if (voted.size > 0)\n            return void this.transition({ type: 'SETTLE' });",
+      'for (const voter of options.voters) {',
+      "if (voted.size > 0)\n            return void this.transition({ type: 'SETTLE' });\n        for (const voter of options.voters) {",
       'ELECTION-49',
     ],
     [
@@ -164,8 +164,8 @@ export const electionMutants: readonly Mutant[] = [
     [
       'observers-begin-the-wait-anew',
       'voting',
-      'return !this.isFromNonVoter(event) && !this.isLagging(event)',
-      'return !this.isLagging(event)',
+      '!this.isFromNonVoter(event) &&\n            !this.disprovesNewEnsemble(event) &&',
+      '!this.disprovesNewEnsemble(event) &&',
       'ELECTION-44',
     ],
     [

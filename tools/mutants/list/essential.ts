@@ -13,8 +13,8 @@ const acceptsPassword = (
 ): EssentialMutant => ({
   id,
   file: 'src/server/requests/client-sessions.ts',
-  find: 'return equal(passwd, passwordOf(sessionId));',
-  replace: `const right = passwordOf(sessionId); return equal(passwd, right) || ${condition};`,
+  find: 'return this.passwordsOf(sessionId).some((right) => equal(passwd, right));',
+  replace: `const [right] = this.passwordsOf(sessionId); return equal(passwd, right) || ${condition};`,
   rules: ['SESSION-41'],
   only,
 })

@@ -6,7 +6,7 @@ export const keeperDifferences: readonly Mutant[] = [
   {
     id: 'no-session-resumed',
     file: 'src/server/requests/client-sessions.ts',
-    find: 'return equal(passwd, passwordOf(sessionId));',
+    find: 'return this.passwordsOf(sessionId).some((right) => equal(passwd, right));',
     replace: 'return false;',
     rules: ['SESSION-43'],
   },

@@ -70,7 +70,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   {
     id: 'learner-writes-an-offered-epoch-as-current',
     file: 'src/server/ensemble/learner-service.ts',
-    find: 'data.epochs.writeAccepted(effect.epoch)',
+    find: 'data.acceptEpoch(effect.epoch)',
     replace: 'data.epochs.writeCurrent(effect.epoch)',
     rules: ['BROADCAST-24', 'BROADCAST-79'],
     tests,

@@ -48,8 +48,8 @@ export const readOnlyMutants: readonly Mutant[] = [
   {
     id: 'reads-go-on-with-a-leader',
     file: 'src/server/ensemble/member-machine.ts',
-    find: "readOnly: { exit: ['endReads'] },",
-    replace: 'readOnly: {},',
+    find: "exit: ['endReads'],",
+    replace: '',
     rules: ['SERVICE-80'],
     tests: members,
   },

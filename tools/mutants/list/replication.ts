@@ -23,7 +23,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 'session-not-revalidated',
     file: 'src/server/requests/client-sessions.ts',
-    find: 'return replication.revalidate !== undefined && isPasswordRight(request);',
+    find: 'return replication.revalidate !== undefined && this.isPasswordRight(request);',
     replace: 'return false;',
     rules: ['SESSION-53'],
     tests,

@@ -41,7 +41,7 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'wrong-password-accepted',
     file: 'src/server/requests/client-sessions.ts',
-    find: 'return equal(passwd, passwordOf(sessionId));',
+    find: 'return this.passwordsOf(sessionId).some((right) => equal(passwd, right));',
     replace: 'return true;',
     rules: ['SESSION-41'],
   },

@@ -116,8 +116,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'vote-without-its-history',
     file: 'src/server/ensemble/leader-search.ts',
-    find: 'this.election.look({ zxid, epoch });',
-    replace: 'this.election.look({ zxid: 0n, epoch });',
+    find: 'this.election.look(data, abstained);',
+    replace: 'this.election.look({ ...data, zxid: 0n }, abstained);',
     rules: ['BROADCAST-15'],
   },
   {

@@ -320,8 +320,8 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'lost-disk-taken-as-new',
     file: 'src/server/data-directory.ts',
-    find: 'const mayBeLost = result.isFresh && ',
-    replace: 'const mayBeLost = false && ',
+    find: 'isUndeclared: result.isFresh && ',
+    replace: 'isUndeclared: false && ',
     rules: ['ELECTION-22'],
     tests: ['dist/test/simulate/lost-disks.test.js'],
   },

@@ -104,7 +104,7 @@ export const ofService: readonly Reason[] = [
     because: 'it concerns the other connections, and the machine is one connection',
   },
   {
-    rules: ['SERVICE-71'],
+    rules: ['SERVICE-71', 'SERVICE-78'],
     forms: ['machine'],
     because: 'the abstract service has no disk: its writes are durable at once',
   },

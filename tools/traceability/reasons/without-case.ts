@@ -26,7 +26,7 @@ export const observable = toReasons([
 ])
 
 const unobservable = toReasons([
-  ['it concerns the disk, which no answer shows', 'SERVICE-71'],
+  ['it concerns the disk, which no answer shows', 'SERVICE-71 SERVICE-78'],
   [
     "it needs a moment that a client can't cause",
     'SERVICE-58 SESSION-35 SESSION-64 SESSION-27 SESSION-28 SESSION-30 SESSION-56 WIRE-71',

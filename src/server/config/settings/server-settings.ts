@@ -439,7 +439,7 @@ export const serverSettings = {
   /** ELECTION-22 */
   dbAutocreate: flag('db.autocreate', true, {
     about:
-      'Whether an empty directory means a new server. With `false`, a new server needs a file `initialize` in `dataDir`. Without the file, a standalone server doesn’t start, and a member doesn’t vote until a leader has sent it the data.',
+      'Whether empty servers may begin a new tree by themselves. With `false`, each needs a file `initialize` in `dataDir`. Without that file, a standalone server doesn’t start, and a member doesn’t vote until a leader has sent it the data.',
   }),
   snapshotCompression: parsed<Compression>('snapshot.compression.method', 'checked', {
     default: 'none',

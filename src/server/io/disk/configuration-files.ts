@@ -7,19 +7,9 @@ import { basename, dirname, resolve } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 import type { ServerConfig } from '../../config/config.js'
-import { ConfigError } from '../../config/config-error.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
-import {
-  configText,
-  type EnsembleConfig,
-  isFromReconfig,
-  verifierOf,
-  versionOf,
-} from '../../config/ensemble-config.js'
+import { configText, type EnsembleConfig, versionOf } from '../../config/ensemble-config.js'
 import type { Member } from '../../config/members.js'
-import type { ReadConfig } from '../../config/read-config.js'
-import { parseOwner } from '../../ensemble/list-file.js'
-import { refuseLists } from '../../ensemble/list-refusal.js'
 import { type ListCopies, listFiles, readListFile, StoredLists } from '../../ensemble/stored-lists.js'
 import { reasonOf } from '../../storage/errors.js'
 import { replaceFileSync } from '../../storage/replace-file.js'
@@ -47,51 +37,6 @@ export function listsOnDisk(
     copies: zooCfg === undefined ? undefined : new ConfigurationFolder(resolve(zooCfg), sid, listed, logger),
     logger,
   })
-}
-
-/** RECONFIGURATION-56: throws ConfigError if a member would run standalone beside the voters of a reconfig. */
-export function checkStandalone(
-  { config, alone, membersFile, places }: ReadConfig,
-  zooCfg: string | undefined,
-  logger: Logger,
-): void {
-  const stored = resolve(config.dataDir, listFiles.active)
-  if (!existsSync(stored)) return
-  if (alone === undefined && places.has('dynamicConfigFile'))
-    throw new ConfigError(
-      `${membersFile} lists no server, but ${stored} has this server's ensemble; copy its lines server.N there, or remove the line dynamicConfigFile to run standalone`,
-    )
-  const { dataDir } = config
-  const files = [listFiles.active, listFiles.pending].flatMap((name) => {
-    const file = readListFile(disk, dataDir, name)
-    return file === undefined ? [] : [{ ...file, path: resolve(dataDir, name) }]
-  })
-  // The only line of `zoo.cfg` may be another server's, so it doesn't tell which server this is.
-  const sid = readMyid(dataDir) ?? parseOwner(files[0]!.owner)
-  const shared = files.findLast(({ list }) => [...verifierOf(list).voters].some((voter) => voter !== sid))
-  const overrideFile = resolve(dataDir, listFiles.chosen)
-  if (shared !== undefined && files.some(({ list }) => isFromReconfig(list)) && !existsSync(overrideFile)) {
-    const listedIn = zooCfg ?? 'the environment'
-    throw refuseLists({
-      sid,
-      listed: alone,
-      listedIn,
-      found: shared.list,
-      foundIn: shared.path,
-      overrideFile,
-    })
-  }
-  logger.warn(
-    {},
-    `${stored} belongs to a member of an ensemble, but this server runs standalone: that ensemble won't get its writes`,
-  )
-}
-
-/** A standalone server needs no `myid`, so a missing or invalid one is no error here. */
-function readMyid(dataDir: string): bigint | undefined {
-  const file = resolve(dataDir, 'myid')
-  const text = existsSync(file) ? decodeText(disk.read(file)).trim() : ''
-  return /^\d+$/.test(text) ? BigInt(text) : undefined
 }
 
 /**

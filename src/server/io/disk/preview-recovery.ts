@@ -4,6 +4,7 @@ import { silent } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
 import { DryRunDisk } from '../../storage/dry-run-disk.js'
 import { type Folders, makeFolders } from '../../storage/folders.js'
+import { requireLogs } from '../../storage/log-folder.js'
 import { recover, type RecoveryResult } from '../../storage/recovery.js'
 import { treeOptions } from '../../tree-options.js'
 import { FileDisk } from './file-disk.js'
@@ -12,6 +13,7 @@ import { nodeCompression as compression } from './node-compression.js'
 /** Throws a StorageError if a start would. */
 export function previewRecovery(folders: Folders, config: ServerConfig): RecoveryResult {
   const disk = new DryRunDisk(new FileDisk())
+  requireLogs(disk, folders)
   if (config.dataDirAutocreate && !existsSync(folders.logs)) disk.makeFolder(folders.logs)
   makeFolders(disk, folders, false)
   return recover({
