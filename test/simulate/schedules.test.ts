@@ -68,7 +68,6 @@ for (const [text, said] of [
     fault('{"type":"reset","a":1,"b":2,"c":3}'),
     /^faults\[0\]\.fault has no field c; its fields are type, a, b/,
   ],
-  [fault('{"type":"wipe","sid":2,"for":10}'), /server 2 votes, .*; expected an observer/],
 ] as const)
   test(`a schedule file with a mistake: ${text.slice(-40)}`, (t) => {
     t.regex(t.throws(() => readSchedule(text)).message, said)

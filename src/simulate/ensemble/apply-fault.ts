@@ -1,4 +1,5 @@
 /** The simulation's fault injector: applies one fault of a schedule to servers, network or clients, and schedules its repair. */
+import { isOfGroups } from './draw-settings.js'
 import type { EnsembleClient } from './ensemble-client.js'
 import {
   type Fault,
@@ -10,6 +11,7 @@ import {
 } from './fault.js'
 import { setRate } from './machine-clock.js'
 import { usualLatency } from './network.js'
+import { DurableData } from './oracle/durable-data.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
 
@@ -37,6 +39,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
     return applyOverload(ensemble, fault)
   if (isLivenessFault(fault)) return applyLiveness(ensemble, fault, later)
   if (isOperatorFault(fault)) return ensemble.operator!.apply(fault)
+  if (fault.type === 'wipe' && !survivesWipe(ensemble, fault.sid)) return
   if ('sid' in fault && fault.type !== 'isolate')
     return applyToMachine(ensemble.member(fault.sid), fault, later)
   switch (fault.type) {
@@ -120,6 +123,15 @@ function applyToMachine(
       setRate(member.clockError, fault.rate, queue)
       return later(() => setRate(member.clockError, 1, queue))
   }
+}
+
+/** ELECTION-22: an ensemble survives the loss of a voter's disk if all other voters have data, and are a quorum. */
+function survivesWipe({ members, schedule }: SimulatedEnsemble, sid: number): boolean {
+  const { servers, settings = {} } = schedule
+  if (sid > servers) return true
+  const others = members.slice(0, servers).toSpliced(sid - 1, 1)
+  const hasData = ({ disk }: SimulatedMember) => new DurableData().epoch(disk, 'currentEpoch') > 0
+  return servers >= 3 && !Object.keys(settings).some(isOfGroups) && others.every(hasData)
 }
 
 function applyOverload(ensemble: SimulatedEnsemble, fault: OverloadFault): void {

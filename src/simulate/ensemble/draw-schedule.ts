@@ -16,6 +16,7 @@ import {
   type Schedule,
   type TimedFault,
 } from './fault.js'
+import { drawReplacement } from './draw-replacement.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** The parameters that all runs of a search share. */
@@ -266,7 +267,10 @@ function drawFailures(
   const asked = possible.filter(({ type }) => only?.includes(type))
   const chosen = only !== undefined ? asked : some.length > 0 ? some : possible
   const latencies = hasRecipes(size) ? drawLatencies(seed, size, only) : []
-  const faults = [...drawFaults(random, size, chosen, every), ...latencies].sort((a, b) => a.at - b.at)
+  const replacement = drawReplacement(seed, size, only)
+  const faults = [...drawFaults(random, size, chosen, every), ...latencies, ...replacement].sort(
+    (a, b) => a.at - b.at,
+  )
   return withChanges(faults, only?.includes('reconfigure') ? drawChanges(seed, size, only) : [])
 }
 
@@ -411,7 +415,7 @@ function drawMembers(random: Random, count: number): Fault {
   return { type: 'reconfigure', voters, observers, moved }
 }
 
-/** Merges both by time. Drops `wipe`: only an observer may lose its disk, and any server may become a voter. */
+/** Merges both by time. Drops `wipe`, because it would also lose the server's stored lists (RECONFIGURATION-56). */
 function withChanges(faults: readonly TimedFault[], changes: readonly TimedFault[]): readonly TimedFault[] {
   if (changes.length === 0) return faults
   return [...faults.filter(({ fault }) => fault.type !== 'wipe'), ...changes].sort((a, b) => a.at - b.at)

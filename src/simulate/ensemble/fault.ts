@@ -20,7 +20,7 @@ export type Fault =
   | { readonly type: 'powerLoss'; readonly kind: 'ordered' | 'scattered'; readonly for: number }
   /** The machine crashes right before its `operation`-th next disk operation. */
   | { readonly type: 'crashAtDisk'; readonly sid: number; readonly operation: number; readonly for: number }
-  /** An observer's disk is lost. */
+  /** A server's disk is replaced by an empty one. Nothing happens to a voter that the others can't do without. */
   | { readonly type: 'wipe'; readonly sid: number; readonly for: number }
   /** No messages from one server to another. */
   | { readonly type: 'cut'; readonly from: number; readonly to: number; readonly for: number }

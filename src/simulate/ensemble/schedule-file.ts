@@ -260,10 +260,6 @@ function checkFault(timed: TimedFault, place: string, schedule: Schedule): void 
     throw new ScheduleError(
       `${place}: ${fault.type} needs small limits; expected "overload": true in the file`,
     )
-  if (fault.type === 'wipe' && fault.sid <= schedule.servers)
-    throw new ScheduleError(
-      `${place}: server ${fault.sid} votes, and its disk may have the only copy of a vote; expected an observer`,
-    )
   if (isAboutMembers(fault) && Object.keys(schedule.settings ?? {}).some(isOfGroups))
     throw new ScheduleError(
       `${place}: ${fault.type} can't be combined with groups, since drawn lists have none`,

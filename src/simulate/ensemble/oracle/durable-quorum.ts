@@ -13,6 +13,8 @@ import { Violation } from './violation.js'
 interface Voter {
   readonly sid: bigint
   readonly disk: SimulatedDisk
+  /** A disk that was replaced. Its acknowledgements may arrive afterwards. */
+  readonly lostDisk?: SimulatedDisk | undefined
 }
 
 export class DurableQuorum {
@@ -70,7 +72,9 @@ export class DurableQuorum {
     const quorums = this.weighted ?? majority(voters.map(({ sid }) => Number(sid)))
     const having: number[] = []
     for (const voter of voters) {
-      if (isDurable(voter)) having.push(Number(voter.sid))
+      const { sid, lostDisk } = voter
+      if (isDurable(voter) || (lostDisk !== undefined && isDurable({ sid, disk: lostDisk })))
+        having.push(Number(sid))
       if (isQuorum(quorums, having)) return
     }
     throw new Violation(
