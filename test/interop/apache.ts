@@ -154,7 +154,7 @@ export async function populate(port: number, name: string): Promise<void> {
   await client.request({ op: 'setData', path: '/', data: Buffer.from(name), version: -1 })
   await client.request({ op: 'setACL', path: '/', acl: openAcl, version: -1 })
   await client.request({ op: 'create', path: `${top}/ephemeral`, data: large, acl: openAcl, flags: 1 })
-  // Releases of Apache differ in WIRE-54 and FILES-22. Each must open what zoospec logs for these.
+  // Releases of Apache differ in WIRE-54 and FILES-22. Each must open what zoospec logs for these, with release=3.8.
   if (name.startsWith('zoospec')) {
     await client.request({ op: 'check', path: top, version: 1 })
     const part = { op: 'create2', path: `${top}/with-stat`, data: null, acl: openAcl, flags: 0 } as const

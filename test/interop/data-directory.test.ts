@@ -28,7 +28,7 @@ for (const release of new Set([apacheRelease, '3.8.0'] as const)) {
                 [],
                 release,
               )
-            : await startServer({ dataDir, port: 0, config })
+            : await startServer({ dataDir, port: 0, config: { ...config, release: '3.8' } })
         try {
           const found = await wholeTree(server.port)
           if (before !== undefined) t.deepEqual(found, before, turn)

@@ -185,7 +185,7 @@ for (const { op, touches } of rows) {
   })
 }
 
-runs('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }), rows)
+runs('zoospec', () => startTemporary({ config: { maxClientCnxns: 0, release: '3.8' } }), rows)
 if (isApacheInstalled)
   runs(
     'Apache ZooKeeper',

@@ -17,11 +17,13 @@ const cases = readCases().filter((each) => serversOf(each) === 1 && serverAction
 async function run(): Promise<readonly Result[]> {
   const dataDir = newFolder()
   const known = { enforceQuota: true, superDigest }
+  // Some cases reach their rules only on a server that accepts what 3.8 does.
+  const release = '3.8'
   const config = { maxClientCnxns: 0, extendedTypes: true, tickTime: 500, containerCheckIntervalMs: 300 }
   const server = await startServer({
     port: 0,
     dataDir,
-    config: { ...config, ...known, hasEnsembleScheme: true, ensembleNames: [ensembleAuthName] },
+    config: { ...config, ...known, release, hasEnsembleScheme: true, ensembleNames: [ensembleAuthName] },
   })
   try {
     const address = { host: '127.0.0.1', port: server.port }

@@ -86,7 +86,7 @@ inGate(test)("a default run records no behaviour that it hasn't detected", async
   const detect = async (destructive: boolean) =>
     behavioursOf((await runSuite(address, [], { destructive })).target)
   t.like(await detect(false), { enforceQuota: undefined, refusesCheck: undefined })
-  t.like(await detect(true), { enforceQuota: true, refusesCheck: false })
+  t.like(await detect(true), { enforceQuota: true, refusesCheck: true })
 })
 
 inGate(test)("a killed run's znode with a quota is deleted only with --destructive", async (t) => {

@@ -55,9 +55,9 @@ export class ServerWorld implements World {
       'sha1',
     )
     this.tracer = (event: Parameters<typeof write>[0]) => {
-      const { input } = event
-      if (input.type === 'commit' && input.cause === 'expire') {
-        this.expired.push(this.names.get(input.session as bigint) ?? '')
+      const { subsystem, input } = event
+      if (subsystem === 'service' && input.type === 'commit' && input.cause === 'expire') {
+        this.expired.push(this.names.get(input.session) ?? '')
       }
       write(event)
     }

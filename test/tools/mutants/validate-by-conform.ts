@@ -57,6 +57,8 @@ async function onOne(areAlone: boolean): Promise<string | undefined> {
     containerCheckIntervalMs: checkInterval,
     extendedTypes: true,
     tickTime: 500,
+    // Some mutants are in code that only this setting reaches.
+    release: '3.8',
   })
   await control.start()
   const cases = readCases().filter((each) => serversOf(each) === 1 && isAlone(each) === areAlone)

@@ -145,7 +145,7 @@ export const watcherMutants: readonly Mutant[] = [
     find: 'this.findsAnyWatch && type',
     replace: 'type',
     rules: ['WATCHER-53'],
-    unseen: 'WATCHER-53 allows this for programs of 3.8, and the server does it by default',
+    unseen: 'WATCHER-53 allows this for programs of 3.8, and the server does it with release=3.8',
   },
   {
     id: 'set-watches-misses-changed-data',
