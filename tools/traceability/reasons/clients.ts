@@ -76,6 +76,16 @@ export const ofClients: readonly Reason[] = [
     because: "the machine's requests have no paths and no lengths",
   },
   {
+    rules: ['CLIENT-58'],
+    forms: ['machine'],
+    because: "the recipes' machines don't model ACLs",
+  },
+  {
+    rules: ['QUEUE-26'],
+    forms: ['machine'],
+    because: "the checker's queues are too short for it",
+  },
+  {
     rules: ['QUEUE-25'],
     forms: ['machine'],
     because:
