@@ -23,7 +23,7 @@ import { UsageError } from '../usage.js'
 export const syntax = defineSyntax({
   usage:
     'replay FILE [--variant FILE] [--sequence] [--json] | replay FILE --on-servers [--log] [--json] | replay FILE --as-test [OUT]',
-  about: `Replays a counterexample on the spec, step by step. FILE is one of the .json or .txt files that zoospec check --out writes.
+  about: `Replays a counterexample on the spec, step by step. FILE is one of the .json or .txt files that zoospec check --out writes, of at most 64 MiB.
 Exit codes: 0: the violation is gone; 1: it remains; 2: the file is invalid;
 3: undecided, because the rule that FILE violated has since changed, or is not checked.
 With --on-servers, zoospec's servers execute the steps on a simulated network, clock and disk. Each message and disk
