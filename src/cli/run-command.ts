@@ -1,7 +1,7 @@
 /** Runs a command line: finds the command, or prints help. */
-import { readFileSync } from 'node:fs'
 import { nearest } from '../base/text/nearest-name.js'
 import { succeedWhenUnread } from './terminal/closed-pipe.js'
+import { readOwnVersion } from './own-version.js'
 import { UsageError } from './usage.js'
 import { findCommand, overview, commands } from './commands.js'
 
@@ -11,7 +11,7 @@ const asksForHelp = (argument: string): boolean => argument === '--help' || argu
 export async function runCommand(args: readonly string[], write: (text: string) => void): Promise<number> {
   const [first = 'help', ...others] = args
   if (first === '--version' || first === '-V') {
-    write(`${version()}\n`)
+    write(`${readOwnVersion()}\n`)
     return 0
   }
   if (asksForHelp(first) || (first === 'help' && others.length === 0)) {
@@ -46,9 +46,4 @@ function unknownCommand(args: readonly string[]): UsageError {
   const begun = names.find((name) => name.startsWith(`${first} `))
   const meant = begun ?? nearest(first, names)
   return new UsageError(`unknown command ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`)
-}
-
-function version(): string {
-  const manifest = readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')
-  return (JSON.parse(manifest) as { readonly version: string }).version
 }

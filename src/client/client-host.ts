@@ -21,6 +21,8 @@ export interface ClientHost extends LeaseClock, SearchHost {
 /** What a client reports to the application. */
 export interface ClientEvents {
   connected(): void
+  /** The server has accepted the SASL login and all identities, if there are any. */
+  authenticated?(): void
   disconnected(): void
   /** The session has ended. */
   expired(): void
@@ -51,6 +53,10 @@ export interface SessionOptions {
   readonly readOnly: boolean
   /** CLIENT-51: whether only a quorum renews a lock's lease, rather than any reply. */
   readonly quorumLease?: boolean
+  /** Milliseconds that one server gets for its handshake; by default its share of the timeout (CLIENT-11). */
+  readonly attemptTimeout?: number
+  /** Whether a new session may see older data than the last one, as on a server that has restarted empty (CLIENT-13). */
+  readonly acceptsOlderData?: boolean
   /** A session to continue. */
   readonly session?: { readonly id: SessionId; readonly password: Uint8Array }
 }

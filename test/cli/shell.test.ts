@@ -1,10 +1,7 @@
-/** `zoospec shell` on its simulated servers, and as a client of a real one. `test/interop/shell.test.ts` compares it with zkCli.sh. */
+/** `zoospec shell` on its simulated servers. `test/interop/shell.test.ts` compares it with zkCli.sh. */
 // runner: alone, needs index
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
-import { text } from 'node:stream/consumers'
 import test from 'ava'
 import { noPaint } from '../../src/base/text/colors.js'
 import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
@@ -12,15 +9,14 @@ import { machineViews } from '../../src/cli/shell/format-steps.js'
 import { Playground, tour } from '../../src/cli/shell/playground.js'
 import { Printer } from '../../src/cli/shell/printer.js'
 import { readScript } from '../../src/cli/shell/read-lines.js'
-import { Shell } from '../../src/cli/shell/shell.js'
+import { exitCodeOf, Shell } from '../../src/cli/shell/shell.js'
 import { credentialsMachine } from '../../src/core/acl/credentials-machine.js'
 import { leaderMachine } from '../../src/core/broadcast/leader-machine.js'
 import { learnerMachine } from '../../src/core/broadcast/learner-machine.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
 import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
-import { startServer } from '../../src/server/io/embedded-server.js'
 import { redirect } from '../model/support/redirects.js'
-import { cliPath } from '../support/cli.js'
+import { runCli } from '../support/cli.js'
 import { inGate } from '../support/skips.js'
 
 /** A shell on simulated servers. `enter` returns what its lines have printed, with both streams mixed. */
@@ -74,6 +70,7 @@ test.serial('docs/shell.md lists the commands that help lists', async (t) => {
     Array.from(documented, ([, usage]) => usage).sort(),
     table!
       .split('\n')
+      .filter((row) => !row.startsWith(' '))
       .map((row) => row.split('  ')[0])
       .sort(),
   )
@@ -90,7 +87,7 @@ test.serial('the tour shows all five subsystems, and a request prints fewer than
     for (const name of lines) subsystems.add(name)
     if (!/^(stop|start) /.test(command)) t.true(lines.length < 15, command)
   }
-  t.deepEqual([...subsystems].sort(), ['ACL', 'broadcast', 'election', 'session', 'watcher'])
+  t.deepEqual([...subsystems].sort(), ['ACL', 'broadcast', 'election', 'session', 'tree', 'watcher'])
   const help = await enter('help')
   for (const command of tourCommands) t.true(help.includes(`\n  ${command}`))
 })
@@ -166,7 +163,7 @@ test.serial('time passes with wait, so that containers and TTL znodes are delete
   t.deepEqual(await results('wait 10', 'ls /'), ['[unused, zookeeper]'])
 })
 
-test.serial('a malformed command gets a hint of one line, and changes nothing', async (t) => {
+test.serial('a malformed command gets a hint of one line, and ends the script', async (t) => {
   const { enter, results } = await openShell()
   for (const [line, hint] of [
     ['craete /a', /did you mean create\?/],
@@ -182,13 +179,24 @@ test.serial('a malformed command gets a hint of one line, and changes nothing', 
     ['delete /a -v', /-v needs a value/],
     ['addWatch -m ONCE /a', /PERSISTENT or/],
     ['stop 4', /from 1 to 3/],
-    ['start 1', /already running/],
-    ['explain NOSUCH-1', /nothing about/],
+    ['connect zk1:2181', /simulated; to use a real one, run zoospec shell zk1:2181/],
+    ['set -b /a b25l!', /must be base64/],
+    ['create /a caf\ufffd', /isn't UTF-8/],
+    ['reconfig -add a -add b', /-add is given twice/],
+    ['reconfig -add a -members b', /can't be combined/],
+    ['reconfig -v one -remove 1', /hexadecimal/],
+    ['reconfig -file /missing/members.cfg', /ENOENT/],
+    ['setquota /a', /needs one of/],
+    ['setquota -n 1 /', /can't have a quota/],
+    ['printwatches of', /on or off/],
+    ['redo 999', /from 0 to/],
+    ['x'.repeat(16_000_001), /more than 16,000,000 characters/],
   ] as const) {
-    const printed = await enter(line)
-    t.regex(printed, hint)
-    t.regex(printed, /^.*\n$/)
+    const [printed, ...rest] = (await enter(line, 'create /later')).split('\n')
+    t.regex(printed!, hint)
+    t.deepEqual(rest, ['The script ends at line 1; no later line was run.', ''])
   }
+  t.regex(await enter('start 1', 'explain NOSUCH-1'), /^.*already running\n.*nothing about.*\n$/)
   t.deepEqual(await results('ls /'), ['[zookeeper]'])
 })
 
@@ -196,9 +204,9 @@ test.serial('the exit code tells a refused request from a malformed or interrupt
   const { shell, results } = await openShell()
   const codes: number[] = []
   for (const line of ['ls /', 'get /none', 'delete /zookeeper', 'get /a//b', 'get'])
-    codes.push(await shell.run(line))
+    codes.push(exitCodeOf(await shell.run(line)))
   t.deepEqual(codes, [0, 1, 1, 2, 2])
-  t.is(await shell.run('create /a', AbortSignal.abort()), 2)
+  t.is(await shell.run('create /a', AbortSignal.abort()), 'failed')
   t.deepEqual(await results('ls /'), ['[zookeeper]'])
 })
 
@@ -231,52 +239,92 @@ test.serial('a terminal gets control characters escaped, and a pipe gets the exa
 test.serial('Tab completes commands and paths, and prints no transitions', async (t) => {
   const { shell, enter } = await openShell()
   await enter('create /app x world:anyone:cr', 'create /app/jobs')
-  t.deepEqual(await shell.complete('del'), [['delete ', 'deleteall '], 'del'])
+  t.deepEqual(await shell.complete('del'), [['delete ', 'deleteall ', 'delquota '], 'del'])
   t.deepEqual(await shell.complete('get -w /app/j'), [['/app/jobs'], '/app/j'])
   for (const path of ['/missing/', '//x/', '-']) t.deepEqual(await shell.complete(`ls ${path}`), [[], path])
   t.is(await enter('ls /zookeeper'), '[config, quota]\n')
 })
 
-/** Runs the command in a process of its own, while this one can serve it. */
-async function runShell(args: readonly string[], input = '', env = process.env) {
-  const child = spawn(process.execPath, [cliPath, 'shell', ...args], { env })
-  child.stdin.on('error', () => {}).end(input)
-  const [stdout, stderr, [code]] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, 'close'),
-  ])
-  return { code: code as number, stdout, stderr }
-}
-
-inGate(test.serial)('the piped tour is the same on xstate’s actors', async (t) => {
-  t.timeout(120_000)
-  const play = (engine: string) =>
-    runShell([], tourCommands.join('\n'), { ...process.env, ZOOSPEC_MACHINES: engine })
-  const onTables = await play('tables')
-  t.regex(onTables.stdout, /^> set \/a two\n {2}server 1 /m)
-  t.deepEqual([onTables.code, onTables.stderr], [1, 'Insufficient permission : /a\n'])
-  t.deepEqual(await play('xstate'), onTables)
+test.serial('a script ends at bytes that are no UTF-8, except in a comment', async (t) => {
+  const { feed, results } = await openShell()
+  t.regex(await feed(Buffer.from('# caf\xe9\ncreate /a caf\xe9\ncreate /b', 'latin1')), /ends at line 2/)
+  t.deepEqual(await results('ls /'), ['[zookeeper]'])
 })
 
-inGate(test.serial)('with an address, it runs one command or a pipe, and sets the exit code', async (t) => {
+test.serial('only ASCII spaces and line ends separate words and lines', async (t) => {
+  const { results } = await openShell()
+  t.deepEqual(await results('create /a\u3000b\tx\u00a0y\u2028z', 'get /a\u3000b'), [
+    'Created /a\u3000b',
+    'x\u00a0y\u2028z',
+  ])
+})
+
+test.serial('a refused write is refused first, and then broadcast as an error', async (t) => {
+  const { enter } = await openShell()
+  await enter('create /a x world:anyone:r')
+  const order = /request → NoAuth.*refuses the write: NoAuth.*proposes the error.*commit the error/s
+  t.regex(await enter('set /a y'), order)
+  for (const line of ['set /a y', 'create /a', 'deleteall /zookeeper'])
+    t.notRegex(await enter(line), /(proposes|commit) the write/)
+})
+
+test.serial(
+  'after expire, a write succeeds in a new session, and no line has an internal name',
+  async (t) => {
+    const { enter, banner } = await openShell()
+    t.regex(banner, /^.* simulated/)
+    const printed = await enter('expire', 'create /b', 'connect', 'stop 3', 'start 3')
+    t.regex(printed, /commit the session's end.*commit the new session.*commit the write.*\nCreated \/b\n/s)
+    for (const [line] of printed.matchAll(/^ {2}server.*/gm)) t.notRegex(line, /[a-z][A-Z\d]/)
+  },
+)
+
+test.serial('a refused deleteall deletes nothing, even if it needs several transactions', async (t) => {
+  const { results } = await openShell()
+  await results('create /d', 'create /d/guard x world:anyone:cr', 'create /d/guard/kept', 'create /d/z')
+  await results('create /d/z/1', 'create /d/z/1/deepest')
+  const before = await results('ls -R /d')
+  for (const line of ['deleteall /d', 'deleteall -b 1 /d', 'rmr /d'])
+    t.regex((await results(line))[0]!, /^Failed to delete .* Insufficient permission : \/d\/guard\/kept$/)
+  t.deepEqual(await results('ls -R /d'), before)
+  t.deepEqual(await results('deleteall -b 2 /d/z', 'ls /d'), ['[guard]'])
+})
+
+test.serial('setAcl -R changes all that it can, whichever of the two ACLs permits listing', async (t) => {
+  const { shell, results } = await openShell()
+  await results('create /r', 'create /r/a x world:anyone:r', 'create /r/b x world:anyone:ca', 'create /r/b/1')
+  t.is(await shell.run('setAcl -R /r world:anyone:ra'), 'refused')
+  t.deepEqual(await results('getAcl /r/b/1'), ["'world,'anyone", ': ra'])
+  t.deepEqual(await results('setAcl -R /r world:anyone:a', 'getAcl /r/b/1'), [
+    'Insufficient permission : /r/a',
+    'The ACL of all other znodes has been set',
+    "'world,'anyone",
+    ': a',
+  ])
+  t.deepEqual(await results('setAcl -R /none world:anyone:a'), ['Node does not exist: /none'])
+})
+
+test.serial('an identity that is too long is refused at once, and the session continues', async (t) => {
+  const { results } = await openShell()
+  const printed = await results('create -e /e', `addauth digest a:${'x'.repeat(1_100_000)}`, 'getEphemerals')
+  t.deepEqual(printed.slice(1), ['the identity has 1100008 bytes, and servers accept 1048555', '[/e]'])
+})
+
+test.serial('a removed watch is not set again on the next server', async (t) => {
+  const { results } = await openShell()
+  await results('create /a', 'addWatch /a', 'get -w /a', 'removewatches /a', 'stop 1')
+  t.deepEqual(await results('set /a x'), [])
+})
+
+inGate(test.serial)('the piped tour is the same on xstate’s actors', (t) => {
   t.timeout(120_000)
-  await using server = await startServer()
-  const { address } = server
-  const script = 'create /app\ncreate /app/a one\ncreate -e /app/e\nget /none\nls /app'
-  t.deepEqual(await runShell([address], script), {
-    code: 1,
-    stdout: 'Created /app\nCreated /app/a\nCreated /app/e\n[a, e]\n',
-    stderr: 'Node does not exist: /none\n',
-  })
-  t.like(await runShell([`${address}/app`, 'ls', '-R', '/']), { code: 0, stdout: '/\n/a\n' })
-  t.like(await runShell(['--timeout', '9', String(server.port), 'get', '/app/a']), {
-    code: 0,
-    stdout: 'one\n',
-  })
-  t.like(await runShell([address, 'stop', '1']), { code: 2, stdout: '' })
-  await server.stop()
-  const refused = await runShell(['--timeout', '1', address], 'ls /\nls /')
-  t.is(refused.code, 2)
-  t.regex(refused.stderr, /^no response within 1 s: .*ECONNREFUSED.*\n$/)
+  const play = (engine: string) => {
+    const options = { input: tourCommands.join('\n'), env: { ...process.env, ZOOSPEC_MACHINES: engine } }
+    const { status: code, stdout, stderr } = runCli(['shell'], options)
+    return { code, stdout, stderr }
+  }
+  const onTables = play('tables')
+  t.regex(onTables.stdout, /^> set \/a two\n {2}server 1 /m)
+  t.deepEqual([onTables.code, onTables.stderr], [1, 'Insufficient permission : /a\n'])
+  t.deepEqual(play('xstate'), onTables)
 })

@@ -11,34 +11,48 @@ export interface Command {
 export interface Given {
   /** The arguments that aren't flags. The usage guarantees their number. */
   readonly words: readonly [string, string, ...string[]]
-  /** The value of each flag by its letter, or an empty string if it has none. */
+  /** The value of each flag by its name, or an empty string if it has none. */
   readonly flags: ReadonlyMap<string, string>
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal
 }
 
-/** A command has failed, and the shell continues. The exit code is 1 if a server refused it, and otherwise 2. */
+/**
+ * `refused`: a server has refused the command. `failed`: it couldn't be carried out, or nobody knows. `fatal`: the shell doesn't
+ * understand it, or can't reach the server that it names, so later lines of a script could do what their author never meant.
+ */
+export type Failure = 'refused' | 'failed' | 'fatal'
+
 export class CommandError extends Error {
   override readonly name = 'CommandError'
 
   constructor(
     message: string,
-    readonly exitCode: 1 | 2 = 2,
+    readonly failure: Failure = 'fatal',
   ) {
     super(message)
   }
 }
 
-export const nameOf = ({ usage }: Command): string => usage.split(' ')[0]!
+export const nameOf = ({ usage }: Pick<Command, 'usage'>): string => usage.split(' ')[0]!
 
-/** Splits a line at spaces. As in `zkCli.sh`, a word may be quoted with `"` or `'`, and backslashes have no special meaning. */
+/** Whether a line is empty or a comment. */
+export const isBlank = (line: string): boolean => /^[ \t-\r]*(#|$)/.test(line)
+
+/**
+ * Splits a line at ASCII spaces, since other spaces can be part of a name. As in `zkCli.sh`, a word may be quoted with `"` or `'`,
+ * and backslashes have no special meaning.
+ */
 export function splitWords(line: string): string[] {
-  return Array.from(line.matchAll(/"([^"]*)"|'([^']*)'|\S+/g), ([word, doubleQuoted, singleQuoted]) => {
-    const quoted = doubleQuoted ?? singleQuoted
-    if (quoted === undefined && /^["']/.test(word))
-      throw new CommandError(`the closing ${word[0]} is missing`)
-    return quoted ?? word
-  })
+  return Array.from(
+    line.matchAll(/"([^"]*)"|'([^']*)'|[^ \t-\r]+/g),
+    ([word, doubleQuoted, singleQuoted]) => {
+      const quoted = doubleQuoted ?? singleQuoted
+      if (quoted === undefined && /^["']/.test(word))
+        throw new CommandError(`the closing ${word[0]} is missing`)
+      return quoted ?? word
+    },
+  )
 }
 
 export function findCommand(commands: readonly Command[], name: string): Command {
@@ -46,16 +60,17 @@ export function findCommand(commands: readonly Command[], name: string): Command
   if (found !== undefined) return found
   const meant = nearest(name, commands.map(nameOf))
   const hint = meant === undefined ? 'help lists the commands' : `did you mean ${meant}?`
-  throw new CommandError(`unknown command ${name}; ${hint}`)
+  throw new CommandError(`unknown command ${name.slice(0, 100)}; ${hint}`)
 }
 
-/** Flags may stand anywhere and be combined, as in `-es`. After `--`, a word that starts with a dash is an ordinary argument. */
+/**
+ * Flags may stand anywhere, and letters may be combined, as in `-es` and `-v3`. After `--`, a word that starts with a dash is an
+ * ordinary argument.
+ */
 export function parseCommand({ usage }: Command, args: readonly string[]): Omit<Given, 'signal'> {
   const refuse = (problem: string) => new CommandError(`${problem}; usage: ${usage}`)
-  const flagPattern = / \[-(\w)( \w+)?\]/g
-  const needsValue = new Map(
-    Array.from(usage.matchAll(flagPattern), ([, letter, value]) => [letter, !!value]),
-  )
+  const flagPattern = / \[-(\w+)( \w+)?\]/g
+  const needsValue = new Map(Array.from(usage.matchAll(flagPattern), ([, name, value]) => [name, !!value]))
   const expected = usage.replaceAll(flagPattern, '').split(' ').slice(1)
   const words: string[] = []
   const flags = new Map<string, string>()
@@ -64,11 +79,15 @@ export function parseCommand({ usage }: Command, args: readonly string[]): Omit<
     if (areFlagsOver || !/^-[a-z-]/i.test(word)) words.push(word)
     else if (word === '--') areFlagsOver = true
     else
-      for (const letter of word.slice(1)) {
-        if (!needsValue.has(letter)) throw refuse(`unknown flag ${word}`)
-        const value = needsValue.get(letter) ? args[++at] : ''
-        if (value === undefined) throw refuse(`-${letter} needs a value`)
-        flags.set(letter, value)
+      for (let rest = word.slice(1); rest !== '';) {
+        const name = needsValue.has(rest) ? rest : rest[0]!
+        if (!needsValue.has(name)) throw refuse(`unknown flag ${word}`)
+        if (flags.has(name)) throw refuse(`-${name} is given twice`)
+        rest = rest.slice(name.length)
+        const value = needsValue.get(name) ? rest || args[++at] : ''
+        if (value === undefined) throw refuse(`-${name} needs a value`)
+        flags.set(name, value)
+        if (value !== '') break
       }
   }
   const missing = expected[words.length]
@@ -76,6 +95,13 @@ export function parseCommand({ usage }: Command, args: readonly string[]): Omit<
   if (words.length > expected.length && !usage.endsWith('...'))
     throw refuse(`unexpected argument "${words[expected.length]}"`)
   return { words: words as [string, string], flags }
+}
+
+/** The one of some flags that is given, if any. */
+export function chooseFlag<Name extends string>({ flags }: Given, names: readonly Name[]): Name | undefined {
+  const [first, second] = names.filter((name) => flags.has(name))
+  if (second !== undefined) throw new CommandError(`-${first} can't be combined with -${second}`)
+  return first
 }
 
 export function parseInteger(name: string, text: string, min: number, max: number): number {

@@ -94,6 +94,9 @@ export class Playground implements Backend {
     const connected = playground.client().connect(new AbortController().signal)
     await servers.finish(connected.then(() => servers.settle(quietAfterRequest)))
     servers.takeSteps()
+    printer.line(
+      'These three servers are simulated, and store nothing. To use a real ZooKeeper, pass its address.',
+    )
     printer.line(`${playground.describeRoles()} Enter help for the commands and a tour.`)
     return playground
   }
@@ -103,9 +106,14 @@ export class Playground implements Backend {
   }
 
   client(): ShellClient {
-    const simulated = this.clients.get(this.current) ?? this.addClient(this.current)
-    if (this.paused.delete(simulated)) simulated.host.goOn()
-    return simulated.client
+    return (this.clients.get(this.current) ?? this.addClient(this.current)).client
+  }
+
+  async connect(address: string | undefined, signal: AbortSignal): Promise<void> {
+    if (address !== undefined)
+      throw new CommandError(`these servers are simulated; to use a real one, run zoospec shell ${address}`)
+    await this.client().close()
+    await this.client().connect(signal)
   }
 
   perform(work: () => Promise<void>): Promise<void> {
@@ -136,11 +144,19 @@ export class Playground implements Backend {
       servers: serverIds.length,
       chroot: '',
       timeout: this.options.timeout,
-      report: (line) => printer.line(number === this.current ? line : `client ${number}: ${line}`),
+      report: (line) => printer.event(number === this.current ? line : `client ${number}: ${line}`),
       explainSilence: () => (this.hasLeader ? undefined : 'there is no quorum, so start another server'),
+      wake: () => this.wake(this.clients.get(number)!),
     })
     this.clients.set(number, { host, client })
     return this.clients.get(number)!
+  }
+
+  /** A request that a paused client sent at once would be lost with its old connection. */
+  private async wake(simulated: SimulatedClient): Promise<void> {
+    if (!this.paused.delete(simulated)) return
+    simulated.host.goOn()
+    await this.servers.sleep(1)
   }
 
   private switchClient(number: number, signal: AbortSignal): Promise<void> {
@@ -153,7 +169,7 @@ export class Playground implements Backend {
     const sid = parseInteger('the server', text, 1, serverIds.length)
     const isStopped = servers.roleOf(sid) === 'stopped'
     if (isStopped === (change === 'stop'))
-      throw new CommandError(`server ${sid} is already ${isStopped ? 'stopped' : 'running'}`)
+      throw new CommandError(`server ${sid} is already ${isStopped ? 'stopped' : 'running'}`, 'failed')
     servers[change](sid)
     await servers.settle(quietAfterFault)
     this.printer.line(this.describeRoles())
@@ -161,9 +177,10 @@ export class Playground implements Backend {
 
   private async expire(number: number): Promise<void> {
     const simulated = this.clients.get(number)
-    if (!this.hasLeader) throw new CommandError('only a leader expires sessions, so start another server')
+    if (!this.hasLeader)
+      throw new CommandError('only a leader expires sessions, so start another server', 'failed')
     if (simulated === undefined || this.paused.has(simulated) || !simulated.client.isConnected)
-      throw new CommandError(`client ${number} has no session; enter client ${number} to open one`)
+      throw new CommandError(`client ${number} has no session; enter client ${number} to open one`, 'failed')
     simulated.host.stop()
     this.paused.add(simulated)
     await this.servers.sleep(expiryMs)

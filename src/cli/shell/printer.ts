@@ -22,6 +22,8 @@ export function escapeControls(text: string, kept = ''): string {
 export class Printer {
   /** Surrounds each write. The prompt replaces it, to keep the line that is being typed intact. */
   around = (write: () => void): void => write()
+  /** Whether watch events are printed. */
+  showsEvents = true
   private held: (() => void)[] | undefined
 
   constructor(private readonly streams: Streams) {}
@@ -32,6 +34,10 @@ export class Printer {
 
   line(text: string): void {
     this.formatted(`${escapeControls(text)}\n`)
+  }
+
+  event(text: string): void {
+    if (this.showsEvents) this.line(text)
   }
 
   /** The shell's own text, which may contain colours and line ends. */

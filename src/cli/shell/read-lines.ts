@@ -1,8 +1,13 @@
 /** Feeds a shell from a terminal, with history and completion, or from a pipe. */
 import { clearLine, createInterface, cursorTo } from 'node:readline'
-import { Readable } from 'node:stream'
+import { PassThrough } from 'node:stream'
 import { decodeChunks } from '../../base/text/decode-text.js'
-import { isBlank, type Shell } from './shell.js'
+import { LongLineError, splitLines } from '../../base/text/split-lines.js'
+import { isBlank } from './command.js'
+import { exitCodeOf, type Shell } from './shell.js'
+
+/** Far more than the data that servers accept by default. */
+const maxLineLength = 16_000_000
 
 /** Runs until `quit` or Ctrl-D. Ctrl-C interrupts a command, or discards the line that is being typed. */
 export async function readTerminal(shell: Shell): Promise<void> {
@@ -26,10 +31,25 @@ export async function readTerminal(shell: Shell): Promise<void> {
     terminal.setPrompt(shell.backend.prompt)
     terminal.prompt(/* preserveCursor */ true)
   }
-  terminal.on('line', () => waiting++)
-  terminal.on('close', () => (isClosed = true))
+  const lines = new PassThrough({ objectMode: true })
+  // Since Node 24, readline also ends a line at the separators U+2028 and U+2029, which can be part of the data.
+  let [lastKey, begun] = ['', '']
+  input.prependListener('keypress', (key?: string) => (lastKey = key ?? ''))
+  terminal.on('line', (line) => {
+    if (/^[\u2028\u2029]$/.test(lastKey)) return void (begun += line + lastKey)
+    waiting++
+    lines.write(begun + line)
+    begun = ''
+  })
+  terminal.on('close', () => {
+    isClosed = true
+    lines.end()
+  })
+  // After Ctrl-Z and fg, readline leaves its input paused.
+  terminal.on('SIGCONT', () => (running === undefined ? prompt() : terminal.resume()))
   terminal.on('SIGINT', () => {
     if (running !== undefined) return running.abort()
+    begun = ''
     if (terminal.line === '') return shell.printer.line('To leave, press Ctrl-D or enter quit.')
     terminal.write(null, { ctrl: true, name: 'e' })
     terminal.write(null, { ctrl: true, name: 'u' })
@@ -44,7 +64,7 @@ export async function readTerminal(shell: Shell): Promise<void> {
   }
   prompt()
   let wasPrompted = true
-  for await (const line of terminal) {
+  for await (const line of lines as AsyncIterable<string>) {
     waiting--
     running = new AbortController()
     if (!wasPrompted) shell.printer.line(shell.backend.prompt + line)
@@ -60,7 +80,7 @@ export async function readTerminal(shell: Shell): Promise<void> {
 }
 
 /**
- * Runs all lines, also after a failure.
+ * Runs the lines, also after a refusal, until `quit` or a line that the shell doesn't understand.
  * @param isEchoed whether each command is printed above its output
  * @returns the highest exit code of the commands
  */
@@ -69,12 +89,25 @@ export async function readScript(
   bytes: AsyncIterable<Uint8Array>,
   isEchoed: boolean,
 ): Promise<number> {
-  const input = Readable.from(decodeChunks(bytes, 'the input'))
-  let exitCode = 0
-  for await (const line of createInterface({ input, crlfDelay: Infinity })) {
-    if (isEchoed && !isBlank(line)) shell.printer.line(shell.backend.prompt + line)
-    exitCode = Math.max(exitCode, await shell.run(line))
-    if (shell.isOver) break
+  let [exitCode, number] = [0, 0]
+  try {
+    for await (const line of splitLines(decodeChunks(bytes), maxLineLength)) {
+      number++
+      if (isEchoed && !isBlank(line)) shell.printer.line(shell.backend.prompt + line)
+      const failure = await shell.run(line)
+      if (failure === 'fatal') return endScript(shell, number)
+      exitCode = Math.max(exitCode, exitCodeOf(failure))
+      if (shell.isOver) break
+    }
+  } catch (error) {
+    if (!(error instanceof LongLineError)) throw error
+    shell.printer.error(error.message)
+    return endScript(shell, error.line)
   }
   return exitCode
+}
+
+function endScript({ printer }: Shell, line: number): number {
+  printer.error(`The script ends at line ${line}; no later line was run.`)
+  return exitCodeOf('fatal')
 }

@@ -3,13 +3,14 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
 import { Random } from '../../base/random/random.js'
 import { stepWatch } from '../../core/machine/compile.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { readConfig } from '../../server/config/read-config.js'
 import { configFile } from '../../simulate/ensemble/config-file.js'
 import { EventQueue } from '../../simulate/ensemble/event-queue.js'
 import { SimulatedNetwork } from '../../simulate/ensemble/network.js'
 import { SimulatedMember } from '../../simulate/ensemble/simulated-member.js'
 import { ProcessHost } from '../../simulate/recipes/process-host.js'
-import { isEventful, type ServerStep } from './format-steps.js'
+import { isEventful, listActions, type ServerStep } from './format-steps.js'
 
 export const serverIds = [1, 2, 3]
 
@@ -32,6 +33,13 @@ class NoChance extends Random {
   }
 }
 
+/** A server has logged or committed a transaction. `action` names the machine's action that can have caused that. */
+interface Handled {
+  readonly server: number
+  readonly action: 'propose' | 'commitOldest'
+  readonly transaction: Transaction
+}
+
 const ignore = (): void => {}
 
 export class WatchedServers {
@@ -39,7 +47,7 @@ export class WatchedServers {
   private readonly random = new NoChance(0)
   private readonly network = new SimulatedNetwork(this.queue, this.random)
   private readonly members: ReadonlyMap<number, SimulatedMember>
-  private steps: ServerStep[] = []
+  private readonly log: (ServerStep | Handled)[] = []
 
   constructor() {
     // As by default in ZooKeeper, a container is only deleted after it has had a child.
@@ -54,8 +62,8 @@ export class WatchedServers {
         config,
         ensemble: ensemble!,
         steering: { network: (own) => keepContext(sid, own), elect: () => undefined, holdsSync: () => false },
-        appended: ignore,
-        committed: ignore,
+        appended: (_, transaction) => this.log.push({ server: sid, action: 'propose', transaction }),
+        committed: (_, transaction) => this.log.push({ server: sid, action: 'commitOldest', transaction }),
         established: ignore,
         stepped: ignore,
         tracesClients: false,
@@ -66,7 +74,7 @@ export class WatchedServers {
     this.members = new Map(serverIds.map((sid) => [sid, build(sid)]))
     stepWatch.listener = (step) => {
       const server = runningServer.getStore()
-      if (server !== undefined) this.steps.push({ server, step })
+      if (server !== undefined) this.log.push({ server, step })
     }
   }
 
@@ -115,16 +123,30 @@ export class WatchedServers {
   /** Waits until the machines have done nothing but ping for `quietMs`, or for ten times as long at most. */
   async settle(quietMs: number): Promise<void> {
     for (let round = 0; round < 10; round++) {
-      const seen = this.steps.length
+      const seen = this.log.length
       await this.sleep(quietMs)
-      if (!this.steps.slice(seen).some(({ step }) => isEventful(step))) return
+      if (!this.log.slice(seen).some((entry) => 'step' in entry && isEventful(entry.step))) return
     }
   }
 
-  /** Returns the steps since the last call. */
+  /** Returns the steps since the last call. Those that propose or commit get their transactions. */
   takeSteps(): ServerStep[] {
-    const { steps } = this
-    this.steps = []
+    const steps: ServerStep[] = []
+    for (const entry of this.log.splice(0)) {
+      if ('step' in entry) {
+        steps.push(entry)
+        continue
+      }
+      const { server, action, transaction } = entry
+      const at = steps.findLastIndex(
+        (each) =>
+          each.server === server && each.transaction === undefined && listActions(each.step).includes(action),
+      )
+      if (at === -1) continue
+      steps[at] = { ...steps[at]!, transaction }
+      // The leader checks a write within the step that proposes it, but before the proposal exists.
+      if (action === 'propose') steps.push(...steps.splice(at, 1))
+    }
     return steps
   }
 

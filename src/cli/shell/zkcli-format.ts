@@ -1,6 +1,5 @@
-/** The notation of `zkCli.sh` for metadata, ACLs and errors. Tutorials show it, and scripts search for it. */
+/** The notation of `zkCli.sh` for metadata, ACLs and binary data. Tutorials show it, and scripts search for it. */
 import { type Acl, Perms, type Stat } from '../../../spec/vocabulary/index.js'
-import type { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { CommandError } from './command.js'
 
 const permissions = new Map<string, number>([
@@ -57,24 +56,20 @@ function formatTime(ms: bigint | number): string {
   return [weekday, month, day, time, zone, year].join(' ')
 }
 
-const errorPrefixes: Partial<Record<ZooKeeperError['code'], string>> = {
-  NoNode: 'Node does not exist:',
-  NodeExists: 'Node already exists:',
-  NotEmpty: 'Node not empty:',
-  NoChildrenForEphemerals: 'Ephemerals cannot have children:',
-  NoAuth: 'Insufficient permission :',
-  InvalidACL: 'Acl is not valid :',
-  BadVersion: 'version No is not valid :',
-  BadArguments: 'Arguments are not valid :',
-  QuotaExceeded: 'Quota has exceeded :',
-}
-
-export function toCommandError({ code, path, message }: ZooKeeperError): CommandError {
-  if (code === 'AuthFailed')
-    return new CommandError('Authentication failed; the next command opens a new session', 1)
-  // An error of the client itself ends with a hint, such as why it has refused the arguments.
-  const hasHint = !message.endsWith(code)
-  const prefix = hasHint ? undefined : errorPrefixes[code]
-  const isFromServer = code !== 'ConnectionLoss' && !(code === 'BadArguments' && hasHint)
-  return new CommandError(prefix === undefined ? message : `${prefix} ${path}`, isFromServer ? 1 : 2)
+/** Rows of 16 bytes, each with its offset and its printable characters. */
+export function formatHexDump(data: Buffer): string[] {
+  if (data.length === 0) return ['']
+  const rule = '-'.repeat(49)
+  const border = `+--------+${rule}+----------------+`
+  const columns = Array.from({ length: 16 }, (_, at) => at.toString(16).padStart(3)).join('')
+  const rows = Array.from({ length: Math.ceil(data.length / 16) }, (_, row) => {
+    const bytes = data.subarray(16 * row, 16 * row + 16)
+    const hex = bytes.toString('hex').replaceAll(/../g, ' $&').padEnd(48)
+    const text = bytes
+      .toString('latin1')
+      .replaceAll(/[^ -~]/g, '.')
+      .padEnd(16)
+    return `|${(16 * row).toString(16).padStart(8, '0')}|${hex} |${text}|`
+  })
+  return [`         +${rule}+`, `         |${columns} |`, border, ...rows, border]
 }

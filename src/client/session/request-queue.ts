@@ -38,12 +38,12 @@ const reads: ReadonlySet<Request['op']> = new Set([
 
 const maxXid = 0x7fff_ffff
 
-const isRead = ({ request }: QueuedRequest): boolean => reads.has(request.op)
+const isRead = ({ request }: Pick<QueuedRequest, 'request'>): boolean => reads.has(request.op)
 
 const isRepeatable = (asked: QueuedRequest): boolean => isRead(asked) || asked.isMarked === true
 
 /** CLIENT-72: whether a read-only server answers it, too. */
-export const isForEveryServer = (asked: QueuedRequest): boolean =>
+export const isForEveryServer = (asked: Pick<QueuedRequest, 'request'>): boolean =>
   isRead(asked) && asked.request.op !== 'sync'
 
 export class RequestQueue {

@@ -37,7 +37,7 @@ const maxWelcome = 1024
 const maxPause = 1000
 
 export class SessionConnection implements SessionContext, LoginHost {
-  /** CLIENT-22: each reply extends it, so it can outlast the session (CLIENT-24). Applications get it only if they ask for that. */
+  /** CLIENT-22: each reply extends it, so it can outlast the session. Applications get it only if they ask for that. */
   lease: SessionLease
   /** CLIENT-51: the lease of the session and its locks, which only a quorum renews. */
   readonly quorumLease: QuorumLease | undefined
@@ -71,6 +71,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   private readonly login: ServerLogin
   private readonly search: WritableSearch
   readonly identities: Identity[]
+  /** The identities that were sent on this connection, and have no answer yet. */
+  private unconfirmed = 0
 
   constructor(
     private readonly host: ClientHost,
@@ -109,6 +111,10 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** The client has a server that only serves reads. */
   get isReadOnly(): boolean {
     return machine.matches(this.state, 'readOnly')
+  }
+
+  get isAuthenticated(): boolean {
+    return (this.isConnected || this.isReadOnly) && !this.login.isPending && this.unconfirmed === 0
   }
 
   get isClosed(): boolean {
@@ -191,7 +197,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   /** The connection has ended. @param why for people */
-  lost(why = closedSilently): void {
+  lost(why = this.lastZxid === 0n ? closedSilently : closedOnKnownPort): void {
     // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
     if (this.isOpen) this.writer.lost(this.requests.longest, this.host.now())
     this.isOpen = false
@@ -223,11 +229,14 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.handshake.begin()
     this.login.forget()
     this.isOpen = true
+    this.unconfirmed = 0
     this.isAccepted = false
     this.host.open(this.staysAtServer)
     this.staysAtServer = false
     // CLIENT-11, CLIENT-56: each server gets an equal share of the timeout, or half of the locks' remaining time if that is less.
-    const share = Math.max(1000, Math.min(this.session.timeout / this.options.servers, this.timeToMove / 2))
+    const { servers, attemptTimeout } = this.options
+    const share =
+      attemptTimeout ?? Math.max(1000, Math.min(this.session.timeout / servers, this.timeToMove / 2))
     this.timer.afterRunning(share, () => this.giveUp(`no answer within ${Math.round(share)} ms`))
   }
 
@@ -256,6 +265,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   private sendIdentity({ scheme, credentials }: Identity): void {
+    this.unconfirmed++
     this.writer.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
   }
 
@@ -308,6 +318,7 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   forgetSession(): void {
     this.staysAtServer = this.namesEnsemble && this.session.id !== 0n
+    if (this.options.acceptsOlderData) this.lastZxid = 0n
     this.handshake.forget()
   }
 
@@ -350,6 +361,11 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.setWatches()
     if (this.isReadOnly) this.sendReads()
     else this.sendWaiting()
+    this.reportIfAuthenticated()
+  }
+
+  private reportIfAuthenticated(): void {
+    if (this.isAuthenticated) this.events.authenticated?.()
   }
 
   refused(why?: string): void {
@@ -378,7 +394,8 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (answer === 'useless') return this.giveUp()
     if (answer === 'granted') {
       this.step({ type: 'WELCOME' })
-      return this.events.connected()
+      this.events.connected()
+      return this.reportIfAuthenticated()
     }
     this.drop()
     this.step({ type: 'REFUSED' })
@@ -391,7 +408,10 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (isLogin ? err === ErrorCode.ThrottledOp : xid < 0 && err !== ErrorCode.Ok)
       return this.ownRequestFailed(err)
     if (xid === saslXid) return this.login.answered(err, reader)
-    if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
+    if (xid === Xid.auth) {
+      this.unconfirmed--
+      return err === 0 ? this.reportIfAuthenticated() : this.refused()
+    }
     this.failures = 0
     if (zxid > this.lastZxid) this.lastZxid = zxid
     if (xid !== Xid.setWatches) this.failedOwnRequests = 0
@@ -496,6 +516,10 @@ export class LateTimer {
 /** The default reason. A TLS port closes a plain connection in this way. */
 const closedSilently =
   'it closed the connection without an answer; if its port is for TLS, the client needs the option tls'
+
+/** The same for a client that these servers have served before. */
+const closedOnKnownPort =
+  'it closed the connection without an answer; it may lack a quorum, or have lost data, so that the client has seen a later zxid'
 
 /** The client still waits. */
 const notYet = (isAccepted: boolean): string =>

@@ -29,6 +29,8 @@ export class SessionHandshake {
   welcome: Welcome | undefined
   /** Whether this handshake asks for a new read-only session instead of renewing `session`, which is kept for later. */
   private asksForReads = false
+  /** Whether this handshake only asks if the session has ended. It hides the client's zxid, so that a server with older data answers. */
+  private isProbe = false
 
   constructor(private readonly options: SessionOptions) {
     const { session, timeout } = options
@@ -42,13 +44,16 @@ export class SessionHandshake {
 
   /** @param failures the attempts that have failed since the last connection */
   write(writer: JuteWriter, lastZxidSeen: bigint, failures: number): void {
-    const { readOnly, servers, timeout } = this.options
+    const { readOnly, servers, timeout, acceptsOlderData = false } = this.options
     const { id, password } = this.session
     // CLIENT-71: a read-only server can't renew the session. So after all servers have failed, one attempt asks for a new one.
-    this.asksForReads = readOnly && id !== 0n && failures % (servers + 1) === servers
+    const isSpare = id !== 0n && failures % (servers + 1) === servers
+    const isOddRound = Math.floor(failures / (servers + 1)) % 2 === 1
+    this.isProbe = isSpare && acceptsOlderData && lastZxidSeen > 0n && (!readOnly || isOddRound)
+    this.asksForReads = isSpare && readOnly && !this.isProbe
     writeConnectRequest(writer, {
       protocolVersion: 0,
-      lastZxidSeen, // CLIENT-13
+      lastZxidSeen: this.isProbe ? 0n : lastZxidSeen, // CLIENT-13
       timeOut: timeout,
       sessionId: this.asksForReads ? 0n : id,
       passwd: this.asksForReads ? noPassword : password,
@@ -62,7 +67,7 @@ export class SessionHandshake {
     this.welcome = { id: sessionId, password: Uint8Array.from(passwd), timeout: timeOut, isReadOnly }
     if (timeOut <= 0) return 'refused'
     // A writable server should renew the original session instead. The unused new one owns nothing, and will expire.
-    return this.asksForReads && !isReadOnly ? 'useless' : 'granted'
+    return this.isProbe || (this.asksForReads && !isReadOnly) ? 'useless' : 'granted'
   }
 
   /** Whether the server has granted the requested session. Always true if the client had none. */

@@ -29,7 +29,7 @@ export function refuseLists(lists: ContradictingLists): ConfigError {
   return new ConfigError(
     [
       `${listedIn} lists ${listed === undefined ? 'no server' : serversText(listed)}, but configuration ${versionOf(found).toString(16)} in ${foundIn} has ${serversText(found)}.`,
-      'First compare both lists with the running servers: `config` in zkCli.sh prints theirs.',
+      'First compare both lists with the running servers: `config` in zoospec shell or zkCli.sh prints theirs.',
       `If this server belongs to an ensemble that has the latter list, write that list to ${listedIn}${withOwn}, and change it only by reconfig.`,
       'Risk: with an outdated list this server leads beside the others, and as a copy it takes the place of the original. Both lose writes.',
       `If the data is a copy for another ensemble, or ${listedIn} has the right members, ${describeOverride(overrideFile)}.`,

@@ -56,7 +56,7 @@ export class MeasuredProcess {
   private folder!: ScratchFolder
   /** The first one has the clients: a follower, if there are several. */
   private started: StartedServer[] = []
-  private admin: Awaited<ReturnType<typeof openAdmin>>
+  private admin: Awaited<ReturnType<typeof openAdmin>> | undefined
   private skippedMs = 0
   private endMeter!: () => Cost
 
@@ -81,7 +81,7 @@ export class MeasuredProcess {
     if (this.core.context.parts.replication.leads) this.started.reverse()
     const { server, config } = this.started[0]!
     this.admin = await openAdmin(server, config, logger, settings)
-    return { client: config.clientPort!, admin: this.admin!.port, metrics: config.metricsPort }
+    return { client: config.clientPort!, admin: this.admin.port, metrics: config.metricsPort }
   }
 
   async stop(): Promise<void> {
