@@ -35,6 +35,7 @@ const joiningLearners = {
     {
       guard: 'wouldSkipMembers',
       actions: 'refuseOutdated',
+      description: 'it refuses',
       meta: { rule: 'RECONFIGURATION-46', clause: 'a', isException: true },
     },
     {

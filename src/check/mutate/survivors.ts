@@ -456,7 +456,7 @@ export const survivors: readonly Survivor[] = [
   ...asserts(
     'leader/discovery.awaitingEpochAcks.ACKEPOCH#3/drop-guard',
     'leader/synchronization.ACKEPOCH/drop-guard',
-    'leader/synchronization.SYNCHRONIZED#1/drop-guard',
+    'leader/synchronization.SYNCHRONIZED#2/drop-guard',
     'leader/synchronization.writingEpoch.ACK/drop-guard',
     'leader/synchronization.awaitingNewLeaderAcks.ACK#2/drop-guard',
   ),
@@ -464,7 +464,7 @@ export const survivors: readonly Survivor[] = [
     'leader/broadcast.ACK#3/drop-guard',
     'leader/broadcast.ACK#4/drop-guard',
     'leader/broadcast.ACKEPOCH/drop-guard',
-    'leader/broadcast.SYNCHRONIZED#1/drop-guard',
+    'leader/broadcast.SYNCHRONIZED#2/drop-guard',
   ),
   ...nothingToDo('leader/broadcast.LOG/drop-guard'),
   ...notSent(
