@@ -84,11 +84,18 @@ function withPaths(request: ModelRequest, pathOf: (path: string) => string): Mod
 /** The folder of the package: it has the variants that the explorer's files name. */
 const ownFolder = fileURLToPath(new URL('../../../../', import.meta.url))
 
+/** A counterexample of a thousand steps has a few megabytes. */
+const maxFileBytes = 64 << 20
+
 /** Reads a counterexample, JSON or scenario. Its paths are relative to its own folder, the working folder or the package. */
 export function readCounterexampleFile(file: string): Counterexample {
   if (!existsSync(file)) throw new InputError(`${file}: there is no such file`)
   if (!statSync(file).isFile())
     throw new InputError(`${file} is a folder; name a counterexample's .json or .txt`)
+  if (statSync(file).size > maxFileBytes)
+    throw new InputError(
+      `${file} has more than ${maxFileBytes >> 20} MiB, so it is no counterexample; name a .json or .txt that zoospec check --out has written`,
+    )
   const text = decodeText(readFileSync(file))
   const read = isJson(text) ? readJson(text, file) : readScenario(text, file)
   return { ...read, request: locateRequest(read.request, [dirname(file), '.', ownFolder]) }
