@@ -9,7 +9,7 @@ import { temporaryFile } from '../support/folders.js'
 
 /** Tests a server that returns another error for BadVersion. */
 async function conformWith(t: ExecutionContext, err: ErrorCode, ...flags: readonly string[]) {
-  const server = await startServer({ config: { maxClientCnxns: 0 } })
+  const server = await startServer({ config: { release: '3.8', maxClientCnxns: 0 } })
   const proxy = await startAlteringProxy(server.port, (reply) => {
     if (reply.readInt32BE(12) === ErrorCode.BadVersion) reply.writeInt32BE(err, 12)
   })

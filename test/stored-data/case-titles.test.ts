@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
-import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../support/conform-cases.js'
 import { waiversOf } from '../../src/cli/conform/waivers-argument.js'
 import { allClientCases } from '../../src/conform/client/cases/index.js'
 import { allPeerCases } from '../../src/conform/peer/cases/index.js'
@@ -58,7 +58,7 @@ for (const release of ['fecbd58d', '5ab5cf12']) {
   })
 
   test(`the server's behaviours and skips are no worse than in a baseline of ${release}`, async (t) => {
-    const own = await startServer({ config: { maxClientCnxns: 0 } })
+    const own = await startServer({ config: { release: '3.8', maxClientCnxns: 0 } })
     t.teardown(() => own.stop())
     const file = unpack(t, release, 'full-baseline.json')
     const { code, text } = await runConform(`${own.port}`, '--only', 'WIRE-42', '--baseline', file)
@@ -123,7 +123,7 @@ test("an excused failure doesn't make its class conformant", (t) => {
 })
 
 test.serial('a default run is no worse than a baseline of 18520874, though it skips more', async (t) => {
-  const own = await startServer({ config: { maxClientCnxns: 0, extendedTypesEnabled: true } })
+  const own = await startServer({ config: { release: '3.8', maxClientCnxns: 0, extendedTypesEnabled: true } })
   t.teardown(() => own.stop())
   const only = ['TREE-82', 'TREE-92', 'SESSION-19', 'WATCHER-66', 'WIRE-11', 'WIRE-40'].flatMap((rule) => [
     '--only',

@@ -21,7 +21,7 @@ const shipped = (name: string): string => join(findRoot(), 'docs', 'waivers', `$
  */
 export const readFindings = (): ReadonlyMap<string, Waivers> =>
   new Map(
-    ['apache-3.9.7', 'apache-3.9.6', 'apache-3.8.7', 'apache-3.8.0']
+    ['apache-3.10.0', 'apache-3.9.7', 'apache-3.9.6', 'apache-3.8.7', 'apache-3.8.0']
       .filter((name) => existsSync(shipped(name)))
       .map((name) => [name, new Map([...waiversOf(shipped(name))].filter(([key]) => key.includes(' as "')))]),
   )
