@@ -39,7 +39,7 @@ export type AnsweringMachines = Machines & {
 }
 
 /** A server's step in the ensemble's network. */
-export interface ServerStep {
+interface ServerStep {
   readonly local: Server
   readonly sends: readonly {
     readonly to: number

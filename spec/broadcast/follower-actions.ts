@@ -368,9 +368,6 @@ export const writeCurrentEpoch = (follower: FollowerContext): FollowerContext =>
 export const ackNewLeader = (follower: FollowerContext): FollowerContext =>
   send(follower, follower.leader, { type: 'ACK', zxid: makeZxid(follower.epoch, 0) })
 
-/** The learner acknowledges UPTODATE with the same packet as NEWLEADER: an ACK with the zxid (epoch, 0). */
-export const ackUptodate = ackNewLeader
-
 /**
  * Handles UPTODATE. The committed proposals in `notLogged` are applied, and the others wait for their COMMIT. A follower
  * queues all of them for its log, while an observer queues only the committed ones.

@@ -80,7 +80,8 @@ export const followerMachine = setup({
     logCommitted: does(actions.logCommitted),
     writeCurrentEpoch: does(actions.writeCurrentEpoch),
     ackNewLeader: does(actions.ackNewLeader),
-    ackUptodate: does(actions.ackUptodate),
+    // The learner acknowledges UPTODATE with the same packet as NEWLEADER: an ACK with the zxid (epoch, 0).
+    ackUptodate: does(actions.ackNewLeader),
     startServing: does(actions.startServing),
     takeProposal: does<'PROPOSAL'>(actions.takeProposal),
     commit: does(actions.commit),

@@ -24,7 +24,7 @@ export function beforeStart(server: Server): ElectionContext {
 }
 
 /** The types, guards and actions of the election machine, as xstate's `setup` returns them. */
-export const electionSetup = setup({
+const electionSetup = setup({
   types: { context: {} as ElectionContext, events: {} as ElectionEvent, input: {} as Server },
   guards: {
     isFromNonVoter: when<'NOTIFICATION'>(guards.isFromNonVoter),
@@ -89,7 +89,7 @@ const settled = {
 } as const
 
 /** The states and transitions of the election machine. A variant (a user's change of the protocol) patches this object. */
-export const electionConfig = {
+const electionConfig = {
   id: 'election',
   description: 'How a server finds the leader',
   context: ({ input }: { input: Server }) => beforeStart(input),

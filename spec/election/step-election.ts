@@ -14,7 +14,7 @@ export interface ElectionState {
   readonly context: ElectionContext
 }
 
-export interface ElectionStep extends ElectionState {
+interface ElectionStep extends ElectionState {
   readonly sends: readonly Send[]
   /** The ids of the rules for the event's own transition, and for the eventless transitions that followed it. */
   readonly rules: readonly string[]

@@ -14,22 +14,11 @@ import type { Server as Voter } from '../election/election-types.js'
 import type { VoteOrder } from '../election/vote.js'
 import type { ComposedLocal } from './composed-server.js'
 import type { Invariant } from '../notation/invariant.js'
-import {
-  type Each as OfServer,
-  type Known as OfKnown,
-  noted,
-  ofEach,
-  ofKnown,
-  ofPairs,
-  ofWorld,
-  type Pair as OfPair,
-} from './ensemble-invariants.js'
+import { type Each as OfServer, noted, ofEach, ofKnown, ofPairs, ofWorld } from './ensemble-invariants.js'
 import type { World } from './ensemble-world.js'
 import { ofTheirServers } from './server-invariants.js'
 
 export type Each = OfServer<ComposedLocal>
-export type Pair = OfPair<ComposedLocal>
-export type Known = OfKnown<ComposedLocal>
 
 export interface All {
   readonly locals: readonly ComposedLocal[]

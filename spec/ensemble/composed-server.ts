@@ -27,8 +27,7 @@ export type NotifiedEvent = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'> & {
 export type ComposedEvent = Event | NotifiedEvent
 export type Message = Packet | Notification
 
-/** Two servers have two channels ("lanes"): one for Zab's packets, and one for election notifications (ELECTION-75). */
-export const packets = 0
+/** Two servers have two channels ("lanes"): lane 0 for Zab's packets, and this one for election notifications (ELECTION-75). */
 export const notifications = 1
 
 interface Send {

@@ -14,7 +14,7 @@ export interface RestoringWorld extends World {
   readonly restoration: Restoration | null
 }
 
-export interface Restoration extends RestorationContext {
+interface Restoration extends RestorationContext {
   readonly server: Sid
   /** The state of its machine. */
   readonly state: string

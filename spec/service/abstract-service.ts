@@ -27,7 +27,7 @@ export type Step =
   | { readonly ok: false; readonly rule: string; readonly why: string }
 
 /** The initial state: the disk's content, or nothing. */
-export type Recovered = Partial<Pick<Service, 'now' | 'zxid' | 'epoch' | 'tree' | 'sessions'>>
+type Recovered = Partial<Pick<Service, 'now' | 'zxid' | 'epoch' | 'tree' | 'sessions'>>
 
 /** A server as a pure step. */
 export interface SteppedService {

@@ -23,7 +23,7 @@ import { hangUp, replyOf, sendReply, success, take } from './take-request.js'
 import { closeSession, commit, endSession, noSubmodels, notify, type On, touch } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
 
-export { hangUp, replyOf, sendReply, take } from './take-request.js'
+export { replyOf, sendReply, take } from './take-request.js'
 export { refuseUnproved, serveAuth, serveSasl } from './serve-proofs.js'
 
 /** Every request that is a write: it takes a place in the order, even if it fails (SERVICE-20). */

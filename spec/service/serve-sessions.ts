@@ -288,7 +288,7 @@ export function notify(service: Service, evaluation: Evaluation, submodels: Subm
 }
 
 /** A connection is lost: its watches end (SERVICE-44), and its session's machine learns of it (SERVICE-55). */
-export function goneFrom(service: Service, id: ConnectionId, submodels: Parts): Service {
+function goneFrom(service: Service, id: ConnectionId, submodels: Parts): Service {
   const connection = service.connections.get(id)
   if (connection === undefined) return service
   const session = service.sessions.get(connection.session)
@@ -331,16 +331,13 @@ const turnAway = (service: Service, handshake: On<'connect'>): Service => ({
 const welcomes = (step: SessionStep): boolean => step?.transition.actions.includes('welcome') === true
 
 /** Initially only its client's address is known, and its certificate (ACL-12). A session brings nothing along (SESSION-45). */
-export function newcomer(
-  session: SessionId,
-  { connection, address, certified = [] }: On<'connect'>,
-): Connection {
+function newcomer(session: SessionId, { connection, address, certified = [] }: On<'connect'>): Connection {
   const identities = [{ scheme: 'ip', id: address }, ...certified]
   return { id: connection, session, identities, waiting: [], life: 'open' }
 }
 
 /** The handshake's answer (SESSION-18), without `readOnly` if the request had none (WIRE-22). */
-export function welcome(
+function welcome(
   session: Pick<Session, 'id' | 'timeOut' | 'passwd'>,
   { request }: On<'connect'>,
 ): ConnectResponse {

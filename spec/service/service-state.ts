@@ -50,7 +50,7 @@ export interface Session {
 }
 
 /** A write in the order. The history is a list from the newest back, so that a later spec can read a prefix. */
-export interface Commit {
+interface Commit {
   readonly zxid: Zxid
   /** Milliseconds since 1970. */
   readonly time: number

@@ -10,8 +10,6 @@ import type { Change, Evaluate, Evaluation, Settings, Tree, ZnodeChange } from '
 import type { Fired, MayRead } from '../watcher/watcher-model.js'
 import type { ConnectionId } from './service-events.js'
 
-export type { Fired }
-
 /** The result of a step on watches. */
 export interface Watched<W> {
   readonly watches: W

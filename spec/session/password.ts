@@ -8,7 +8,7 @@ import type { Bytes, SessionId } from '../vocabulary/index.js'
  * The constant that Apache combines with a session's id to derive its password. It is public, so passwords guard against
  * mistakes, not against attackers (SESSION-15).
  */
-export const secret = 0xb3415c00n
+const secret = 0xb3415c00n
 
 const multiplier = 0x5deece66dn
 const increment = 0xbn

@@ -2,7 +2,7 @@
 import { assign, setup } from 'xstate'
 
 /** What a port accepts. */
-export type PortKind = 'plain' | 'secure' | 'both'
+type PortKind = 'plain' | 'secure' | 'both'
 
 export interface TlsContext {
   readonly port: PortKind

@@ -15,7 +15,7 @@ export function isSequential(flags: number): boolean {
 }
 
 /** A sequence number in a znode's name: at least ten characters, a minus sign included (TREE-42). */
-export function suffix(cversion: number): string {
+function suffix(cversion: number): string {
   return cversion < 0 ? `-${String(-cversion).padStart(9, '0')}` : String(cversion).padStart(10, '0')
 }
 

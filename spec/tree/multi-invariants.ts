@@ -7,7 +7,7 @@ import { partOf } from './multi.js'
 import type { Evaluate, Evaluation, Tree } from './tree-types.js'
 
 /** A part that was evaluated alone, on the tree that the earlier parts left. */
-export type AnsweredPart = Answered & Pick<Evaluation, 'changes'>
+type AnsweredPart = Answered & Pick<Evaluation, 'changes'>
 
 export interface AnsweredParts {
   readonly whole: AnsweredPart

@@ -4,7 +4,7 @@ import type { Tree } from './tree-types.js'
 import { changed } from './znode-map.js'
 
 const root = '/zookeeper/quota'
-export const limitName = 'zookeeper_limits'
+const limitName = 'zookeeper_limits'
 export const countName = 'zookeeper_stats'
 
 /** The path that a quota's limits or counts are for; undefined for other znodes (TREE-90). */

@@ -20,7 +20,6 @@ import { changed } from './znode-map.js'
 import type { At, Evaluation, Reaping, Requester, Settings, Tree, Znode, ZnodeChange } from './tree-types.js'
 
 export type { At } from './tree-types.js'
-export { hasTtlMode, isSequential, suffix } from './creation-modes.js'
 
 /** The writes except multis. */
 export type SingleWrite = MultiOp | Reaping | RequestOf<Exclude<TreeWrite, MultiOp['op'] | 'multi'>>

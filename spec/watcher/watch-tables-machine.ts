@@ -58,7 +58,7 @@ const removes = <Guard extends keyof typeof guards>(guard: Guard, type: string) 
   }) as const
 
 /** The definition of the states of each watch table (WATCHER-10). */
-export const watchTables = {
+const watchTables = {
   data: {
     description: 'the znode and its data',
     initial: 'none',

@@ -14,7 +14,7 @@
 import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'
 
-export { type Effect, type EffectOf, guards, notifications, type WatcherEvents } from './watch-events.js'
+export { notifications } from './watch-events.js'
 
 /**
  * Builds a table's states, one for each watch mode. `changes` maps each change that fires the table's watches to the

@@ -45,7 +45,7 @@ import { effectOf } from './watch-transitions.js'
 import { watchesEffect } from './watch-tables-machine.js'
 
 export { modeIn, noWatches } from './watch-tables.js'
-export type { ConnectionId, Mode, Watches, WatchTable } from './watch-tables.js'
+export type { ConnectionId, Watches, WatchTable } from './watch-tables.js'
 
 /** A notification, together with the connection that receives it. */
 export interface Fired {
@@ -227,7 +227,7 @@ export function checkWatches(
  * Checks only the connection's own watches, by returning the error code that `removeWatches` would return. It removes
  * nothing.
  */
-export function checkOwn(
+function checkOwn(
   watches: Watches,
   connection: ConnectionId,
   path: string,

@@ -15,7 +15,7 @@ export interface Scale {
   readonly clientSliceMs: number
 }
 
-export const fullScale: Scale = { unit: 1 << 20, clientSliceMs: 1 }
+const fullScale: Scale = { unit: 1 << 20, clientSliceMs: 1 }
 
 /** The memory of an entry in a queue, beside its bytes. */
 export const entryOverhead = 256

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Lock } from '../../src/client/io/connect.js'
 
-export type HeldLock = Pick<Lock, 'isHeld' | 'release'>
+type HeldLock = Pick<Lock, 'isHeld' | 'release'>
 
 export const names = ['a', 'b', 'c']
 export const sessionTimeout = 4000

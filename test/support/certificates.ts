@@ -14,7 +14,7 @@ import { join } from 'node:path'
 type Years = readonly [from: number, to: number]
 
 /** `ec` is P-256 and `rsa` 2048 bits long; otherwise the name of a curve or of an algorithm, or the length of an RSA key. */
-export type KeyKind = string | number
+type KeyKind = string | number
 type Hash = 'md5' | 'sha1' | 'sha256'
 
 interface CertificateOptions {

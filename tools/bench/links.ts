@@ -20,22 +20,22 @@ export interface LinksBounds {
   readonly forbidden?: number
 }
 
-export interface LinksLocal {
+interface LinksLocal {
   readonly up: boolean
   readonly peers: readonly boolean[]
   readonly left: number
   readonly opens: number
   readonly heard: number
 }
-export type LinksEvent =
+type LinksEvent =
   | { readonly type: 'open' | 'close' | 'say' | 'bid farewell' | 'ended'; readonly peer: number }
   | { readonly type: 'hear'; readonly peer: number; readonly lane: number; readonly message: LinksMessage }
   | { readonly type: 'stop' | 'start' }
-export interface LinksMessage {
+interface LinksMessage {
   readonly type: 'hello' | 'word'
   readonly by: number
 }
-export interface LinksWorld {
+interface LinksWorld {
   readonly crashes: number
   readonly cuts: number
   readonly down: readonly boolean[]

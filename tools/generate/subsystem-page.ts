@@ -11,8 +11,7 @@ import { formatGuard } from '../../src/diagram/label.js'
 import { fullDiagramFileOf } from '../../src/diagram/full/full-diagrams.js'
 import type { RegisteredMachine } from '../../src/diagram/machines.js'
 
-export const mark =
-  '<!-- Drawn from the machines by `npm run diagrams`; written by hand only above this line. -->'
+const mark = '<!-- Drawn from the machines by `npm run diagrams`; written by hand only above this line. -->'
 
 /** A picture's file, and the part of the machine that it shows. */
 export type ShownPicture = Pick<DiagramFile, 'name' | 'part'>

@@ -6,7 +6,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 const specifiers = /(?:\bfrom|\bimport)\s*\(?\s*'(\.{1,2}\/[^']+)'/g
 
 /** The file of a relative import; undefined for packages. */
-export function importedFile(file, specifier) {
+function importedFile(file, specifier) {
   if (!specifier.startsWith('.')) return undefined
   const source = resolve(dirname(file), specifier)
   return ['.ts', '.tsx'].map((extension) => source.replace(/\.js$/, extension)).find(existsSync)

@@ -64,7 +64,7 @@ export const listQuickTests = (): readonly string[] =>
 export const compiledPath = (path: string): string => `dist/${path.replace(/\.ts(?=$|:)/, '.js')}`
 
 /** The source of a compiled file, from the checkout. Other paths only become relative. */
-export const sourcePath = (file: string): string =>
+const sourcePath = (file: string): string =>
   relative(root, resolve(file))
     .replaceAll(sep, '/')
     .replace(/^dist\//, '')

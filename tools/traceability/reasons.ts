@@ -9,7 +9,7 @@ import { ofService } from './reasons/service.js'
 import { withoutCase } from './reasons/without-case.js'
 import type { MissingFormReason } from './rule-forms.js'
 
-export const reasons: readonly Reason[] = [...ofService, ...betweenServers, ...ofClients, ...withoutCase]
+const reasons: readonly Reason[] = [...ofService, ...betweenServers, ...ofClients, ...withoutCase]
 
 /** One entry for each rule and form. */
 export function explained(all: readonly Reason[] = reasons): MissingFormReason[] {

@@ -23,7 +23,7 @@ export interface ReplicasWorld {
   readonly unmixed: Readonly<Record<Version, Unmixed>>
 }
 
-export interface Unmixed {
+interface Unmixed {
   readonly memory: Replica['memory']
   /** Whether it has granted every write that the mixed ensemble has granted. */
   readonly hasGrantedAll: boolean

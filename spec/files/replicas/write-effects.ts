@@ -14,7 +14,7 @@ import {
 } from '../replay-model.js'
 
 /** Changes of a znode that none of the spec's transactions makes, such as a new owner. Only a new type can carry them. */
-export interface FieldUpdate {
+interface FieldUpdate {
   readonly type: 'UPDATE'
   readonly path: string
   readonly fields: Partial<Znode>

@@ -86,7 +86,7 @@ export interface LeaseServer extends MachineState<SessionServerContext> {
 export type Message = 'handshake' | 'read' | 'sync' | 'write' | 'WELCOME' | 'ANSWER'
 export type Direction = 'request' | 'reply'
 
-export interface Connection {
+interface Connection {
   readonly sid: Sid
   /** `waiting`: for the answer to a request. */
   readonly state: 'handshake' | 'open' | 'waiting'

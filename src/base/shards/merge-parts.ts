@@ -5,7 +5,7 @@ import { addWalked } from './walked-steps.js'
 export const mergedFormat = 'zoospec-merged/1'
 
 /** A finding, and the parts that have it. */
-export interface MergedFinding extends PartFinding {
+interface MergedFinding extends PartFinding {
   readonly parts: readonly number[]
 }
 

@@ -4,7 +4,7 @@ import { allStates, allTransitions, chartOf } from '../../diagram/chart.js'
 import { type CapturedVariable, sameSource, sourceOf, sourceWith } from './function-source.js'
 
 /** A place of the machine that names a function. */
-export interface FunctionUse {
+interface FunctionUse {
   /** `broadcast: PROPOSAL #2`, `entry of on`. */
   readonly at: string
   readonly rules: readonly string[]

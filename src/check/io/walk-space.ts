@@ -86,7 +86,7 @@ export interface ThreadWalks {
 }
 
 /** A shrunk counterexample, and the number of the walk that found it. With the seed, that number reproduces it. */
-export interface WalkFinding {
+interface WalkFinding {
   readonly walk: number
   /** The walk's length before shrinking. */
   readonly walked: number

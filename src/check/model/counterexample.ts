@@ -54,7 +54,7 @@ export interface Opening {
 }
 
 /** The format of a counterexample's file. In the first one, every value of a state was one text, and there was no `end`. */
-export type CounterexampleFormat = 'zoospec-counterexample/1' | 'zoospec-counterexample/2'
+type CounterexampleFormat = 'zoospec-counterexample/1' | 'zoospec-counterexample/2'
 
 /** A path to a violation, as a file keeps it. */
 export interface Counterexample {

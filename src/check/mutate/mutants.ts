@@ -13,7 +13,7 @@ export const operators = [
   'send early',
   'swap durable',
 ] as const
-export type Operator = (typeof operators)[number]
+type Operator = (typeof operators)[number]
 
 /** A machine with one mistake. */
 export interface SpecMutant {

@@ -90,7 +90,7 @@ export const discharge = (
   })
 
 /** Like `discharge`, for any sorts. It shows a counterexample only if `findSmall` returns one. */
-export async function decide(
+async function decide(
   protocol: Protocol<AnySort>,
   obligation: Obligation<AnySort>,
   solver: Solver,

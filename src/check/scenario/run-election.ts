@@ -26,7 +26,7 @@ import {
 } from './election-command.js'
 
 /** The state of all servers, with the notifications on their way. */
-export type ElectionState = NetworkState<ElectionLocal, Notification, object>
+type ElectionState = NetworkState<ElectionLocal, Notification, object>
 
 /** A step of one server, and the states around it. */
 export interface ElectionStep {
@@ -57,10 +57,6 @@ export function playElection(scenario: Scenario, step?: StepElection): ExecutedE
   })
   return { processes: run.processes, blocks }
 }
-
-/** The output of each block. Throws a {@link ScenarioError}. */
-export const runElectionScenario = (scenario: Scenario): readonly (readonly string[])[] =>
-  playElection(scenario).blocks.map(({ lines }) => lines)
 
 /** More deliveries than in any scenario: beyond it, servers answer each other endlessly (ELECTION-63). */
 const maxDeliveries = 1000

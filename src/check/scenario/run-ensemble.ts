@@ -33,7 +33,7 @@ import {
 } from './ensemble-command.js'
 
 /** A step of a scenario, for diagrams and text. */
-export interface ExecutedStep {
+interface ExecutedStep {
   readonly step: PathStep
   readonly lines: readonly string[]
   /** The picture that it belongs to, if any. */
@@ -67,15 +67,6 @@ export function playEnsemble(scenario: Scenario, file: string, variant?: Variant
     return [...steps, ...run.endQuiet()]
   })
   return { processes: run.processes, blocks, model: run.running }
-}
-
-/** The steps of each block, with their changes and messages. Throws an {@link InputError}. */
-export function runEnsembleScenario(
-  scenario: Scenario,
-  file: string,
-  variant?: Variant,
-): readonly (readonly string[])[] {
-  return playEnsemble(scenario, file, variant).blocks.map((steps) => steps.flatMap(({ lines }) => lines))
 }
 
 /** More steps than any scenario needs. */

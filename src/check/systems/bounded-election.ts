@@ -112,5 +112,3 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
       ),
   }
 }
-
-export type BoundedElection = ReturnType<typeof boundedElection>

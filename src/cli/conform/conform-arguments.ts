@@ -192,9 +192,6 @@ export interface ConformArguments {
   readonly args: readonly string[]
 }
 
-export const conformArguments = (args: readonly string[]): ConformArguments =>
-  withCases(parseWithoutCases(args))
-
 /** Generating the cases takes seconds. Throws `UsageError` if the flags select none. */
 export function withCases(parsed: ConformArguments): ConformArguments {
   const { flags, addresses } = parsed

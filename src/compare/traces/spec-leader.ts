@@ -14,7 +14,7 @@ import type { EnsembleInput, LeaderBegins, MemberList } from '../../server/trace
 
 const spec = compilePure(leaderMachine)
 
-export interface LeaderSend {
+interface LeaderSend {
   readonly to: Sid
   readonly packet: LeaderPacket
 }

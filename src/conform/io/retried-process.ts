@@ -5,7 +5,7 @@ import { ServerProcess, type ServerProcessOptions } from '../../base/io/server-p
 import { UnusableTarget } from './unusable-target.js'
 
 /** A port has stayed busy. */
-export class BusyPort extends UnusableTarget {}
+class BusyPort extends UnusableTarget {}
 
 /** For how long a start is retried, in milliseconds. */
 const maxWait = 10_000

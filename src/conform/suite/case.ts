@@ -96,7 +96,7 @@ interface FilesCase extends CaseBase {
   readonly files: () => Files
 }
 
-export interface CaseBase {
+interface CaseBase {
   /** Unique, for example `TREE-34: a delete of another version is refused`. */
   readonly name: string
   readonly rules: readonly string[]

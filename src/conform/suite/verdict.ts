@@ -131,7 +131,7 @@ export const isUnaccepted = (result: Result, waivers: Waivers): boolean =>
   result.outcome === 'broken' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
 
 /** A check that the baseline's release lacked doesn't fail the run. It still counts for the verdict of its class. */
-export const isViolation = (result: Result, waivers: Waivers): boolean =>
+const isViolation = (result: Result, waivers: Waivers): boolean =>
   result.baseline?.standing !== 'added' && result.isOutsideClass !== true && isUnaccepted(result, waivers)
 
 /** Whether this result alone makes the exit code 1. */

@@ -85,18 +85,3 @@ export const setupHostMethods = <Owner extends { readonly host: object }, Event 
       ({ context, event }: Args<Owner, Event>) =>
         (context.owner.host as Methods)[name]!(context.owner, event),
   )
-
-/** The last machine that passes this to `setup` is the client's. */
-export function methodsOf<Owner, Event>() {
-  const call = (method: string) =>
-    Object.assign(({ context, event }: Args<Methods, Event>) => context.owner[method]!(event), { method })
-  const calls = new Proxy<Record<string, unknown>>(
-    {},
-    { get: (made, name: string) => (made[name] ??= call(name)) },
-  )
-  return { guards: calls, actions: calls } as unknown as {
-    types: OwnerTypes<Owner, Event>
-    guards: Record<keyof Guards<Owner>, (args: Args<Owner, Event>) => boolean>
-    actions: Record<keyof Actions<Owner>, (args: Args<Owner, Event>) => void>
-  }
-}

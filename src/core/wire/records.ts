@@ -33,11 +33,11 @@ export function writeStat(writer: JuteWriter, stat: Stat): void {
   writer.long(stat.pzxid)
 }
 
-export function readAcl(reader: JuteReader): Acl {
+function readAcl(reader: JuteReader): Acl {
   return { perms: reader.int(), id: readId(reader) }
 }
 
-export function writeAcl(writer: JuteWriter, acl: AskedAcl): void {
+function writeAcl(writer: JuteWriter, acl: AskedAcl): void {
   writer.int(acl.perms)
   writer.string(acl.id.scheme)
   writer.string(acl.id.id)
@@ -62,7 +62,7 @@ export function writeId(writer: JuteWriter, id: Id): void {
 }
 
 /** The fewest bytes of an ACL: its permissions and two empty strings. */
-export const minAcl = 12
+const minAcl = 12
 
 /** Reads a vector of ACLs; null when its length is -1. The open one, by far the most usual, is one and the same object. */
 export function readAcls(reader: JuteReader): readonly Acl[] | null {

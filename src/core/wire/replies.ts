@@ -65,7 +65,7 @@ export function writeReply(writer: JuteWriter, reply: Reply, type?: number): voi
 }
 
 /** Writes the jute `ReplyHeader`. */
-export function writeReplyHeader(writer: JuteWriter, xid: number, zxid: bigint, err: number): void {
+function writeReplyHeader(writer: JuteWriter, xid: number, zxid: bigint, err: number): void {
   writer.int(xid)
   writer.long(zxid)
   writer.int(err)

@@ -129,15 +129,14 @@ const overviewSources = (): readonly FullDiagramSource[] =>
     }))
   })
 
-export const drawFullDiagram = (id: string): Promise<string> =>
-  machineDiagram(chartCalled(id), fullDiagrams[id]!)
+const drawFullDiagram = (id: string): Promise<string> => machineDiagram(chartCalled(id), fullDiagrams[id]!)
 
 export const chartCalled = (id: string): Chart => chartOf(machineCalled(id))
 
-export const drawComposition = (): Promise<string> =>
+const drawComposition = (): Promise<string> =>
   machineDiagram(compositionChart(), { colour: 'leading', outside: ['client', 'otherServers'] })
 
-export const drawProof = (): Promise<string> => machineDiagram(proofChart(), { colour: 'leading' })
+const drawProof = (): Promise<string> => machineDiagram(proofChart(), { colour: 'leading' })
 
 export const drawPair = (): string =>
   pairFullDiagram({ left: chartCalled('leader'), right: chartCalled('follower') }, broadcastPair)

@@ -15,9 +15,9 @@ export type Rectangle = readonly [x: number, y: number, width: number, height: n
 export type Place = readonly [x: number, y: number]
 
 /** The middle of a label, its width, and the places that its arrow passes. Without places, the arrow passes the label. */
-export type Route = readonly [x: number, y: number, width: number, ...via: Place[]]
+type Route = readonly [x: number, y: number, width: number, ...via: Place[]]
 
-export interface Box extends Readonly<Record<Shape, Rectangle>> {
+interface Box extends Readonly<Record<Shape, Rectangle>> {
   /** By default the state's name. */
   readonly title?: string
   /** Left out where the box has the height of only one line. */

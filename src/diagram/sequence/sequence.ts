@@ -37,7 +37,7 @@ export interface DrawnChange extends ValueChange {
   readonly field?: string
 }
 
-export interface DrawnStep {
+interface DrawnStep {
   readonly text: string
   readonly rules: readonly string[]
   readonly process?: number
@@ -53,7 +53,7 @@ interface DrawnMessage {
   readonly as: 'taken' | 'sent' | 'lost' | 'ended'
 }
 
-export interface DrawnViolation {
+interface DrawnViolation {
   readonly rule: string
   readonly name: string
   readonly found: string

@@ -29,14 +29,14 @@ export interface Run extends Range {
 }
 
 /** A record of special interest, such as a reconfiguration. */
-export interface NotableRecord {
+interface NotableRecord {
   readonly kind: 'reconfig' | 'lone check' | 'long closeSession' | 'long write'
   readonly zxid: Zxid
   readonly file: string
   readonly size: number
 }
 
-export interface Defect {
+interface Defect {
   readonly kind: 'epoch file' | 'empty log' | 'unreadable' | 'last record' | 'logs in dataDir'
   readonly file: string
 }

@@ -1,7 +1,7 @@
 /** Formats JSON as Apache's admin server does, whose session ids and zxids are numbers beyond JavaScript's. */
 
 /** A number with the digits that it is printed with, such as `30.0`. */
-export interface Digits {
+interface Digits {
   readonly digits: string
 }
 

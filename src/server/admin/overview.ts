@@ -24,7 +24,7 @@ export interface Sample {
   readonly maxLatency: number
 }
 
-export interface SlowRow {
+interface SlowRow {
   readonly at: number
   readonly ms: number
   readonly operation: string

@@ -4,8 +4,7 @@ import { reservedFiles } from '../limits.js'
 import { processInfo } from './process-info.js'
 
 /** -1 for a closed socket, and on Windows. */
-export const descriptorOf = (socket: Socket): number =>
-  (socket as { _handle?: { fd?: number } })._handle?.fd ?? -1
+const descriptorOf = (socket: Socket): number => (socket as { _handle?: { fd?: number } })._handle?.fd ?? -1
 
 /**
  * @param users operators get half of the reserve, so that they can inspect a server that refuses clients

@@ -16,14 +16,14 @@ interface MetricHeading {
   readonly help: string
 }
 
-export interface NumberFamily extends MetricHeading {
+interface NumberFamily extends MetricHeading {
   readonly type: 'gauge' | 'counter'
   readonly samples: readonly Sample<number>[]
   /** `mntr` prints it with a decimal point. */
   readonly isFraction?: boolean
 }
 
-export interface SummaryFamily extends MetricHeading {
+interface SummaryFamily extends MetricHeading {
   readonly type: 'summary'
   readonly samples: readonly Sample<Summary>[]
   readonly detail: Detail

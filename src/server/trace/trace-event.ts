@@ -22,7 +22,7 @@ export const traceSubsystems = [
   'wire',
 ] as const
 
-export type TraceSubsystem = (typeof traceSubsystems)[number]
+type TraceSubsystem = (typeof traceSubsystems)[number]
 
 /**
  * One line of a trace, whose input is unchecked. In JSON, 64-bit numbers are strings of `0x` and hexadecimal digits (two's complement),

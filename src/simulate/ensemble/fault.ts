@@ -81,7 +81,7 @@ export type Fault =
   | LivenessFault
 
 /** The faults of a server's configuration, in an ensemble whose members can change. */
-export type ConfigFault =
+type ConfigFault =
   /** A server is killed and loses its configuration folder. It restarts with its data, and a new `zoo.cfg` with its first list. */
   | { readonly type: 'loseConfig'; readonly sid: number; readonly for: number }
   /** A server can't write to its configuration folder. */
@@ -221,7 +221,7 @@ export type LivenessFault =
   /** A client changes servers with a write in flight, and restarts its xids on each connection. */
   | { readonly type: 'restartXids'; readonly for: number }
 
-export const livenessTypes: readonly LivenessFault['type'][] = [
+const livenessTypes: readonly LivenessFault['type'][] = [
   'hungDisk',
   'thinLink',
   'dropConnections',

@@ -14,7 +14,7 @@ import type { SimulatedNetwork } from './network.js'
 import type { Workloads } from '../recipes/workloads.js'
 
 /** A run that follows steps instead of a schedule. */
-export interface EnsembleControl {
+interface EnsembleControl {
   /** Settings of the servers that replace the usual ones. */
   readonly config: Readonly<Record<string, number | string | boolean>>
   member(sid: number): MemberControl

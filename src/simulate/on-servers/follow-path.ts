@@ -28,7 +28,7 @@ export interface FollowedStep extends PathStep {
   readonly match: Match
 }
 
-export interface ViolationAtStep extends BrokenRule {
+interface ViolationAtStep extends BrokenRule {
   /** The step after which it was found; null if the servers were running freely. */
   readonly step: number | null
 }

@@ -8,9 +8,9 @@ import type { NetworkAction, NetworkState } from '../../check/model/network.js'
 import { type ModelWalk, isRefusal } from '../../check/replay/model-walk.js'
 
 /** Lane 1 has notifications, if elections go message by message. */
-export type EnsembleState = NetworkState<Server, Message, World>
+type EnsembleState = NetworkState<Server, Message, World>
 type ComposedState = NetworkState<ComposedLocal, Message, World>
-export type EnsembleAction = NetworkAction<ComposedEvent>
+type EnsembleAction = NetworkAction<ComposedEvent>
 export type EnsembleWalk = ModelWalk<EnsembleState | ComposedState, EnsembleAction>
 /** The actions of the world. `find` chooses the disks at the start of an epoch. */
 export type EnvironmentAction = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }

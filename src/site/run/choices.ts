@@ -4,7 +4,7 @@ import type { Move } from './moves.js'
 import type { RunnableDiagram } from './runnable.js'
 
 /** A button that keeps its place in every state. */
-export interface Choice {
+interface Choice {
   readonly key: string
   readonly text: string
   /** Absent while it is not possible. */

@@ -1,5 +1,4 @@
 /** A leader that gives up sends BYE to its learners before it closes their connections. Learners ignore it. */
-import type { Arrival } from 'zoospec/spec/broadcast/broadcast-types'
 import { send } from 'zoospec/spec/broadcast/effects'
 import type { followerMachine } from 'zoospec/spec/broadcast/follower-machine'
 import type { LeaderContext, LeaderEvent } from 'zoospec/spec/broadcast/leader-context'
@@ -10,7 +9,6 @@ import { add, bring, chain, defineVariant, newPacket, patch } from 'zoospec/vari
 interface Bye {
   readonly type: 'BYE'
 }
-export type ByeArrival = Arrival<Bye>
 
 const { does } = named<LeaderContext, LeaderEvent>()
 

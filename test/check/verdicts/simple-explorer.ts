@@ -5,7 +5,7 @@
 import type { Exemption } from '../../../src/check/model/model.js'
 
 /** Something that must hold, and doesn't. */
-export interface FoundViolation {
+interface FoundViolation {
   readonly kind: 'invariant' | 'deadlock' | 'goal' | 'error'
   readonly rule: string
   /** Steps to the state in which it was found. */

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { runElectionScenario } from '../../../src/check/scenario/run-election.js'
+import { runElectionScenario } from '../../support/scenario/played.js'
 import { findRoot } from '../../../src/base/io/read-rules.js'
 import { parseScenario, formatScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { firstDifference } from '../../support/scenario/run-scenario.js'

@@ -8,7 +8,7 @@ import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/fol
 import { named } from '../../../spec/notation/named.js'
 import { defineVariant, provide } from '../../../spec/variants/index.js'
 import { variantFile } from '../../../tools/checkout.js'
-import { runEnsembleScenario } from '../../../src/check/scenario/run-ensemble.js'
+import { runEnsembleScenario } from '../../support/scenario/played.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { findRoot } from '../../../src/base/io/read-rules.js'
 import { parseScenario, formatScenario } from '../../../src/compare/scenario/scenario-file.js'

@@ -2,7 +2,7 @@
 // runner: large
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { classOf } from '../../../src/conform/suite/oracle/clauses.js'
 import { deriveWrongPassword } from '../../../src/conform/suite/wrong-credentials.js'

@@ -1,7 +1,7 @@
 /** A server with a mistake passes against its own baseline, however the races of the cases end. */
 import test, { type ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { runOnTarget } from '../../../src/cli/conform/run-on-target.js'
 import { type Case, hasCommand, hasRace } from '../../../src/conform/suite/case.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'

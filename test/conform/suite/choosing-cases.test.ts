@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'

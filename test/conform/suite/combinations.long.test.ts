@@ -2,7 +2,7 @@
 // runner: alone
 import test from 'ava'
 import { execCommand } from '../../../src/base/io/server-process.js'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { runOnTarget, withLaunched } from '../../../src/cli/conform/run-on-target.js'
 import type { Case } from '../../../src/conform/suite/case.js'
 import { dimensions } from '../../../src/conform/suite/combinations/dimensions.js'

@@ -1,7 +1,7 @@
 /** Watches all requests of runs without `--destructive`, those of probes, random programs and the clean-up included. */
 import { posix } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { runOnTarget } from '../../../src/cli/conform/run-on-target.js'
 import { isConventional } from '../../../src/conform/suite/write-guard.js'
 import { defaultMaxBuffer, JuteReader, readRequest, requestNames } from '../../../src/core/wire/index.js'

@@ -1,7 +1,7 @@
 /** `conform --quick`, and repeated selections. */
 // runner: large
 import test from 'ava'
-import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../support/conform-cases.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
 

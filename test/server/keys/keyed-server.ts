@@ -76,7 +76,7 @@ export function say(port: number, bytes: string | Buffer): Promise<string> {
 }
 
 /** Shows the effect of a key. */
-export type Effect = (t: ExecutionContext) => Promise<void>
+type Effect = (t: ExecutionContext) => Promise<void>
 
 /** By key. */
 export type Effects = Readonly<Record<string, Effect>>

@@ -2,7 +2,7 @@
 import type { ElectionLocal } from '../../../spec/election/process-state.js'
 import type { ElectionNetworkStep } from '../../../spec/election/election-network.js'
 import type { ElectionEvent } from '../../../spec/election/election-types.js'
-import type { BoundedElection, BoundedElectionWorld } from '../../../src/check/systems/bounded-election.js'
+import type { boundedElection, BoundedElectionWorld } from '../../../src/check/systems/bounded-election.js'
 import {
   knownInvariants,
   pairInvariants,
@@ -20,6 +20,8 @@ interface Move {
   readonly isFault: boolean
   readonly after: State
 }
+
+type BoundedElection = ReturnType<typeof boundedElection>
 
 /** What can happen next. */
 function movesOf(network: BoundedElection, step: BoundedElection['step'] = network.step) {

@@ -16,7 +16,7 @@ export const reasons = {
   other: 'stays within: another fault outside the guarantees',
 } as const
 export const leaves = 'leaves the proof'
-export const within = 'stays within: safe'
+const within = 'stays within: safe'
 export type Outcome = typeof leaves | typeof within | (typeof reasons)[keyof typeof reasons]
 
 /** The rules of which the proof says nothing. A change that violates another rule must leave it, or be named below. */

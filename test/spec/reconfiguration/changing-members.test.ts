@@ -20,7 +20,7 @@ import {
   type ReconfigurationBounds,
 } from '../../../src/check/systems/reconfiguration/reconfiguration-system.js'
 import { electing } from '../../../src/check/systems/reconfiguration/electing-system.js'
-import { runEnsembleScenario } from '../../../src/check/scenario/run-ensemble.js'
+import { runEnsembleScenario } from '../../support/scenario/played.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { systemNamed } from '../../../src/check/systems/systems-table.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'

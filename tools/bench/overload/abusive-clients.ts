@@ -12,7 +12,7 @@ import type { AbusiveConnection } from './abusive-connection.js'
 import { create, deepPaths, largeData, openAcl, paths, setData, times } from './abusive-tree.js'
 
 /** An abusive client's view of its server. */
-export interface Visit {
+interface Visit {
   /** Scales the loads; 1 is their full size. */
   readonly size: number
   /** The beginning of paths that the clients of other servers don't use. */

@@ -14,7 +14,7 @@ export const paths = {
   scratch: '/scratch',
 } as const
 
-export const smallData = Buffer.alloc(100)
+const smallData = Buffer.alloc(100)
 export const largeData = Buffer.alloc(1_000_000)
 export const openAcl: readonly AskedAcl[] = [{ perms: Perms.ALL, id: { scheme: 'world', id: 'anyone' } }]
 

@@ -9,7 +9,8 @@ export interface World {
   readonly WriteQuorum: readonly number[]
 }
 
-export const [epochs, zxidsPerEpoch] = [3, 2]
+export const epochs = 3
+const zxidsPerEpoch = 2
 
 export const sizesOf = (world: World): Readonly<Record<Sort, number>> => ({
   Server: world.servers,

@@ -47,7 +47,7 @@ export const defaultBroadcastBounds: BroadcastBounds = {
 
 /** A server's events. `FIND` installs the disk that earlier epochs have left it. */
 export type BroadcastEvent = Event | { readonly type: 'FIND'; readonly disk: Disk }
-export type BroadcastAction = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
+type BroadcastAction = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
 
 /** A step of the ensemble's world, or the choice of the first disks. */
 export type BroadcastStep = Omit<BudgetedStep, 'action' | 'events'> & {

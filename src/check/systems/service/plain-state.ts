@@ -29,7 +29,7 @@ export interface NodeDetails {
   readonly aversion: number
 }
 
-export interface PlainPendingRequest {
+interface PlainPendingRequest {
   /** The rank of its xid: 0 is the last served request. */
   readonly xid: number
   /** The request's index in `clientRequests`, the model's input alphabet, or the constant `setWatches`. */

@@ -51,7 +51,7 @@ export function kindSetBy(request: Request, err: number): WatchKind | undefined 
 }
 
 /** WATCHER-61 to WATCHER-63: after a reconnection the tree is compared, so a znode that was created again looks changed. */
-export function seenAs(watch: WatchKind, change: ChangeKind): ChangeKind | undefined {
+function seenAs(watch: WatchKind, change: ChangeKind): ChangeKind | undefined {
   if (reaching[watch].includes(change)) return change
   if (change !== 'created') return undefined
   return watch === 'data' ? 'dataChanged' : 'childrenChanged'

@@ -4,7 +4,7 @@
 export type Depth = 0 | 1 | 2 | 3
 
 export const failures = ['NoNode', 'NodeExists', 'BadVersion', 'NotEmpty', 'NoAuth', 'a later part'] as const
-export type Failure = (typeof failures)[number]
+type Failure = (typeof failures)[number]
 
 /** A letter of an ACL's permissions. */
 export type Permission = 'c' | 'd' | 'r' | 'w' | 'a'

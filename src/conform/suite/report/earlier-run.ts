@@ -41,7 +41,7 @@ export interface EarlierRun {
   readonly intermittent?: readonly IntermittentFailure[]
 }
 
-export interface EarlierOutage {
+interface EarlierOutage {
   readonly isPermanent: boolean
   /** The names of the cases that were running. */
   readonly cases: readonly string[]

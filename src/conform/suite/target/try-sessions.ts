@@ -28,7 +28,7 @@ export async function executesClose(address: Address, root: string, replyTimeout
   return created.err === ErrorCode.Ok && again.err === ErrorCode.Ok
 }
 
-export const noResumption = 'sessions cannot be resumed on a new connection'
+const noResumption = 'sessions cannot be resumed on a new connection'
 
 /** SESSION-43: a failed case if the server resumes neither of two sessions. The cases report a rarer failure. */
 export async function tryResumption(address: Address, replyTimeout: number): Promise<Result | undefined> {

@@ -15,7 +15,7 @@ export interface ClientsState extends Pick<Service, 'zxid' | 'now' | 'sessions' 
   readonly znodes: number
 }
 
-export interface PlayedEvent {
+interface PlayedEvent {
   readonly event: TraceEvent
   /** The rules of the spec's steps for it. */
   readonly rules: readonly string[]

@@ -1,6 +1,5 @@
 /** Unusual but harmless changes of followers, observers and restarts. */
 import { close, send } from '../../../../spec/broadcast/effects.js'
-import type { Arrival } from '../../../../spec/broadcast/broadcast-types.js'
 import * as follower from '../../../../spec/broadcast/follower-actions.js'
 import type { FollowerContext, FollowerEvent } from '../../../../spec/broadcast/follower-actions.js'
 import { append } from '../../../../spec/broadcast/store.js'
@@ -16,7 +15,6 @@ const restarting = { servers: 2, epochs: 2, transactions: 1, crashes: 1 }
 interface Bye {
   readonly type: 'BYE'
 }
-export type ByeArrival = Arrival<Bye>
 
 /** A follower that keeps a variable of its own. */
 const keeping = (commit: (context: FollowerContext & { readonly kept?: number }) => object) => ({

@@ -1,6 +1,5 @@
 /** Unusual but harmless changes of leaders. */
 import { send } from '../../../../spec/broadcast/effects.js'
-import type { Arrival } from '../../../../spec/broadcast/broadcast-types.js'
 import type { followerMachine } from '../../../../spec/broadcast/follower-machine.js'
 import * as leader from '../../../../spec/broadcast/leader-actions.js'
 import type { LeaderContext, LeaderEvent } from '../../../../spec/broadcast/leader-context.js'
@@ -16,7 +15,6 @@ const restarting = { servers: 2, epochs: 2, transactions: 1, crashes: 1 }
 interface Bye {
   readonly type: 'BYE'
 }
-export type ByeArrival = Arrival<Bye>
 const sayBye = (context: LeaderContext): LeaderContext =>
   context.learners.reduce((saying, { sid }) => send(saying, sid, newPacket<Bye>({ type: 'BYE' })), context)
 
