@@ -4,14 +4,15 @@ import test, { type ExecutionContext } from 'ava'
 import { readLogin } from '../../../src/base/sasl/jaas.js'
 import { decodeText } from '../../../src/base/text/decode-text.js'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
+import { readText } from '../../../src/cli/serve/container-files.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { temporaryFile } from '../../support/folders.js'
 
-function readWaivers(bytes: Buffer, t: ExecutionContext) {
-  const file = temporaryFile(t, 'waivers.txt', '')
+const fromFile = (read: (file: string) => unknown) => (bytes: Buffer, t: ExecutionContext) => {
+  const file = temporaryFile(t, 'own.txt', '')
   writeFileSync(file, bytes)
-  return waiversOf(file)
+  return read(file)
 }
 
 const formats: readonly [
@@ -21,7 +22,8 @@ const formats: readonly [
 ][] = [
   ['a scenario', '# größe\na: create /VALUE', (bytes) => parseScenario(decodeText(bytes))],
   ['a case', '// größe\n# TREE-38: VALUE\na: create /a', (bytes) => parseCases(decodeText(bytes), 'own.txt')],
-  ['a waiver', '# größe\nTREE-38 in "VALUE": known', readWaivers],
+  ['a waiver', '# größe\nTREE-38 in "VALUE": known', fromFile(waiversOf)],
+  ['a zoo.cfg', '# größe\ndataDir=/VALUE', fromFile(readText)],
   [
     'a JAAS file',
     '// größe\nServer { org.apache.zookeeper.server.auth.DigestLoginModule required user_a="VALUE"; };',

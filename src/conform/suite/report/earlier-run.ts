@@ -98,7 +98,9 @@ const reportShape = someFields({
   isPartial: toggle,
   target: v.optional(anyObject(), {}),
   choices,
-  behaviours: v.optional(v.record(v.string(), v.record(v.string(), v.union([v.boolean(), v.number()])))),
+  behaviours: v.optional(
+    v.record(v.string(), v.record(v.string(), v.union([v.boolean(), v.number()], 'a number, true or false'))),
+  ),
   classes: listOf(anyObject()),
   outages: listOf(someFields({ isPermanent: toggle, cases: listOf(v.string()) })),
   intermittent: listOf(someFields({ ...failureFields, suite, why: text, cause: v.string() })),

@@ -12,10 +12,6 @@ const follows = named<FollowerContext, FollowerEvent>()
 const two = { servers: 2, epochs: 1, transactions: 1, crashes: 0 }
 const restarting = { servers: 2, epochs: 2, transactions: 1, crashes: 1 }
 
-interface Bye {
-  readonly type: 'BYE'
-}
-
 /** A follower that keeps a variable of its own. */
 const keeping = (commit: (context: FollowerContext & { readonly kept?: number }) => object) => ({
   follower: provide({
