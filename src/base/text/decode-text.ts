@@ -5,11 +5,7 @@ import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js
 export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes).replaceAll(/\r\n?/g, '\n')
 
 /** Decodes a file that may be too long for one string. Line ends stay as they are. */
-export async function* decodeChunks(
-  chunks: AsyncIterable<Uint8Array>,
-  // oxlint-disable-next-line no-unused-vars
-  _name?: string,
-): AsyncGenerator<string> {
+export async function* decodeChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined
   for await (const chunk of chunks) {
     decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? 'utf-8')
