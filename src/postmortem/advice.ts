@@ -36,7 +36,7 @@ export function adviceFor(found: Situation): Advice {
   if (findings.length === 0) {
     const behind = namesOf(servers.filter(({ last }) => history.upTo(last) < history.head))
     const steps = behind.length === 0 ? [] : [comparing]
-    if (electorate.isQuorum(behind)) steps.push(startInOrder(found), ...ifOutvoted(behind, found))
+    if (electorate.isQuorum(behind)) steps.push(...startInOrder(found), ...ifOutvoted(behind, found))
     return { gist: undefined, steps }
   }
   const data = dataSteps(found)
@@ -46,7 +46,7 @@ export function adviceFor(found: Situation): Advice {
   // Settings and files are repaired before any server starts.
   const repairs = [...(isSplit ? [givingOneList] : []), ...needed.flatMap(({ repair }) => repair ?? [])]
   const steps = [...precautions(found), ...(isCertain ? [] : [comparing, confirming]), ...repairs]
-  steps.push(...(data?.steps ?? [startInOrder(found)]), ...aftercare(found))
+  steps.push(...(data?.steps ?? startInOrder(found)), ...aftercare(found))
   if (!isCertain && !found.isForked)
     return { gist: 'save the directories, and check the running servers', steps }
   const action = repairs.length > 0 ? 'repair as below' : 'look for backups before any restart'
@@ -77,13 +77,26 @@ function* precautions({ findings, servers, history, absent, savedTo }: Situation
 }
 
 /** The voter with the newest writes starts first, because any quorum that includes it elects it. */
-function startInOrder({ servers, history, electorate }: Situation): Step {
+function startInOrder(found: Situation): Step[] {
+  const { servers, history, electorate } = found
   const first = newestCandidate(servers, history, electorate)
-  return step(
+  const start = step(
     first === undefined
       ? `Server ${history.newest.name} has no vote, and its copy has the newest writes. If the others are down, start none: restore the snapshot of --recover DIR (docs/postmortem.md).`
       : `If it is down, start server ${first.name}, which has the newest writes. Then start the others that are down, ${oneAtATime}`,
   )
+  return first === undefined ? [start] : [...letEmptyVote(servers.filter(hasFiles), found), start]
+}
+
+/** ELECTION-22: the step that is needed if the servers with data are no quorum. */
+function letEmptyVote(holders: readonly ServerScan[], { servers, electorate }: Situation): Step[] {
+  const empty = namesOf(servers.filter((server) => !holders.includes(server)))
+  if (empty.length === 0 || holders.length === 0 || electorate.isQuorum(namesOf(holders))) return []
+  return [
+    step(
+      `Create the empty file initialize in the dataDir of ${named(empty)}, because an empty zoospec server doesn't vote without it.`,
+    ),
+  ]
 }
 
 /** ELECTION-13: a later currentEpoch wins over newer writes, even if its leader failed before it had a quorum. */
@@ -101,7 +114,7 @@ function ifOutvoted(behind: readonly string[], { servers, history: { newest } }:
 }
 
 /**
- * The steps that empty the wrong servers; undefined if there are none. An empty server votes for any other, so all wrong data
+ * The steps that empty the wrong servers; undefined if there are none. An empty server may vote for any other, so all wrong data
  * must be gone before it starts.
  */
 function dataSteps(found: Situation): Advice | undefined {
@@ -126,7 +139,12 @@ function dataSteps(found: Situation): Advice | undefined {
     ...(more.length === 0 ? [] : [`Then start ${named(more)}${mayRun ? ', if down' : ''}.`]),
     mayRun ? 'Wait until they serve.' : 'A server serves only once a quorum runs.',
   ]
-  const steps = [moveAway(others, mayRun), step(starts.join(' ')), refill(others)]
+  const steps = [
+    moveAway(others, mayRun),
+    ...letEmptyVote(sound.filter(hasFiles), found),
+    step(starts.join(' ')),
+    refill(others),
+  ]
   return { gist: `keep the tree of ${named(kept)}, and empty ${named(namesOf(others))}`, steps }
 }
 
@@ -153,6 +171,7 @@ function restore(decisive: ServerScan | undefined, found: Situation): Advice {
     step(`Keep the saved ${file}: it contains all other trees here. Writes that no tree has need a backup.`),
     moveAway(servers, false),
     step(`Put the saved snapshot into the dataDir of server ${first.name}:`, ...commands),
+    ...letEmptyVote([first], found),
     step(`Start server ${first.name}.`),
     ...(others.length > 0 ? [refill(others)] : []),
   ]

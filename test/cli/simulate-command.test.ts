@@ -82,7 +82,7 @@ test('an error is reported with its place', async (t) => {
     (await t.throwsAsync(() => run(...args), { instanceOf: UsageError })).message
   t.regex(
     await said('--schedule', file),
-    /s\.json: faults\[0\]\.at is -1; expected milliseconds of 0 or more$/,
+    /s\.json: faults\[0\]\.at must be .* found -1$/,
   )
   await t.throwsAsync(() => run('--schedule', join(folder, 'none.json')), {
     message: /none\.json: there is no such file/,

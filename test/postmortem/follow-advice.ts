@@ -23,6 +23,7 @@ export class Repairer {
 
   /** Servers that no step has started start last, in any order. */
   async repair(): Promise<void> {
+    this.ensemble.isCareless = false
     for (const { text, commands } of this.report.advice) {
       for (const sentence of text.split(/(?<=\.) /)) await this.follow(sentence)
       for (const command of commands) this.run(command)
@@ -50,6 +51,7 @@ export class Repairer {
     if (sentence.startsWith('Check the myid'))
       for (const machine of machines.filter(({ image, number }) => image.myid !== number))
         machine.stop().myid = machine.number
+    for (const machine of after('Create the empty file initialize in the dataDir of')) machine.declareNew()
     await this.startEach(after('(?:Start|Then start|If .*, start)'))
     if (sentence.startsWith('Then start the others')) await this.startEach(machines)
     if (sentence.startsWith('Only then repair by hand')) await this.repairByHand()
@@ -86,6 +88,7 @@ export class Repairer {
     const tree = trees.length === 0 ? undefined : random.pick(trees)
     const kept = tree === undefined ? ensemble.machines[0]! : this.machineOf(random.pick(tree.servers))
     for (const machine of ensemble.machines) machine.stop().files.clear()
+    for (const machine of ensemble.machines) if (machine !== kept) machine.declareNew()
     if (tree !== undefined)
       kept.stop().files.set(`${kept.folders.snapshots}/${basename(tree.file!)}`, this.backup(tree.file!))
     await this.startEach([kept])

@@ -68,9 +68,17 @@ export class Machine {
     return this.stopped
   }
 
+  /** ELECTION-22: creates the file `initialize`, which counts at the next start. */
+  declareNew(): void {
+    this.stop().files.set(`${this.dataDir}/initialize`, Buffer.alloc(0))
+  }
+
   start(): void {
     if (this.process !== undefined) return
     this.failure = undefined
+    if (this.ensemble.isCareless) this.declareNew()
+    // An operator confirms the start of a server that has lost its logs (SERVICE-78).
+    this.stopped.files.set(`${this.folders.logs}/isLogDir`, Buffer.alloc(0))
     const disk = (this.disk = diskOf(this.stopped.files))
     const { config, ensemble } = readConfig(this.configuration, 'zoo.cfg')
     const { network, random, ahead } = this.ensemble
@@ -189,6 +197,8 @@ const filesBelow = (disk: SimulatedDisk, start: string): Image['files'] =>
 export const writeOf = (path: string, version: number): string => `${path}@${version}`
 
 export class OperatedEnsemble extends SimulatedMachines {
+  /** Whether each start declares its server to be new, so that empty servers vote as Apache's do. */
+  isCareless = true
   readonly random: Random
   readonly machines: readonly Machine[]
   readonly snapCount: number

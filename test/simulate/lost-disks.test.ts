@@ -6,7 +6,7 @@ import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensembl
 
 /** Three servers that serve. Without `db.autocreate`, each of them was declared new once. */
 async function three(t: ExecutionContext, keys = { 'db.autocreate': false }): Promise<SimulatedEnsemble> {
-  const schedule = { seed: 1, servers: 3, observers: 0, clients: 1, duration: 0, faults: [] }
+  const schedule = { seed: 1, servers: 3, observers: 0, clients: 1, duration: 0, undeclared: true, faults: [] }
   const ensemble = new SimulatedEnsemble(schedule, {
     steering: {
       config: { ...keys, 'readonlymode.enabled': false },

@@ -121,6 +121,8 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   received(message: LeaderMessage): void {
+    // BROADCAST-67: an empty server would take this for an epoch that it has accepted, and log without its first snapshot.
+    if (message.type === 'LEADERINFO' && message.epoch === 0) return this.giveUp('the leader offers epoch 0')
     this.loop.run(() => this.learner.received(message))
   }
 

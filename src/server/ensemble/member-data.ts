@@ -120,11 +120,10 @@ export class MemberData {
   async acceptEpoch(epoch: number): Promise<void> {
     if (this.ownData.origin === 'empty') {
       this.isUndeclared = false
-      await this.explained(
-        "can't write a snapshot",
-        this.directory.folders.snapshots,
-        this.saveFirstSnapshot(),
-      )
+      const { folders, fsyncs } = this.directory
+      fsyncs.begin()
+      const saved = this.saveFirstSnapshot().finally(() => fsyncs.finish())
+      await this.explained("can't write a snapshot", folders.snapshots, saved)
     }
     await this.epochs.writeAccepted(epoch)
   }

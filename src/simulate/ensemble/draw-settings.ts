@@ -125,6 +125,7 @@ export function withSettings(schedule: Schedule): Schedule {
     },
     memberSettings: isMixed ? Array.from({ length: servers + observers }, drawOwn) : [],
     faults: faults.map(({ at, fault }) => ({ at, fault: vary(fault) })),
+    undeclared: random.below(2) === 0,
   }
 }
 

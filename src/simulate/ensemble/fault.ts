@@ -267,6 +267,8 @@ export interface Schedule {
   readonly clients: number
   /** How long faults and load go on, in milliseconds. */
   readonly duration: number
+  /** ELECTION-22: no file `initialize` declares the servers to be new at their first start, unless their settings demand it. */
+  readonly undeclared?: boolean
   /** New sessions are local to their server, until they create an ephemeral znode (SESSION-90, SESSION-96). */
   readonly localSessions?: boolean
   /** The recipes that clients use, instead of single requests. */

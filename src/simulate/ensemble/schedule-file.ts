@@ -142,6 +142,7 @@ const scheduleShape = ({ servers, observers }: Pick<Schedule, 'servers' | 'obser
     observers: integer(0),
     clients: integer(1),
     duration: integer(1),
+    undeclared: v.optional(v.boolean()),
     localSessions: v.optional(v.boolean()),
     overload: v.optional(v.boolean()),
     recipes: v.optional(

@@ -242,7 +242,8 @@ export class SimulatedEnsemble {
   }
 
   start(): void {
-    for (const { disk, options } of this.members) if (options.config.dbAutocreate === false) declareNew(disk)
+    for (const { disk, options } of this.members)
+      if (this.schedule.undeclared !== true || options.config.dbAutocreate === false) declareNew(disk)
     for (const member of this.members) member.start()
     this.operator?.second?.start()
     this.reader?.start()

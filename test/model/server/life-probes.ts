@@ -83,6 +83,7 @@ export const memberProbes = [
   'stop',
   'kill',
   '12 lead desert 12',
+  '12 abstain write 2 follow',
   'lead stop',
   'hang lead 6 resume follow',
   'lead write failRestoration 2',
@@ -113,10 +114,13 @@ function followStandalone(path: string) {
 function followMember(path: string) {
   const machines = new ObservedMachines()
   const voters: ((leader: bigint) => void)[] = []
+  let abstain = ignore
   for (const sid of [1, 2, 3]) {
     const elect = (decided: (leader: bigint) => void) => {
       voters.push(decided)
-      return recordElection(sid === 1 ? machines.seen : [])
+      return sid === 1
+        ? recordElection(machines.seen, (abstained) => (abstain = abstained))
+        : recordElection([])
     }
     const holdsSync = (finish: () => void) => {
       machines.queue.after(1, finish)
@@ -132,6 +136,7 @@ function followMember(path: string) {
     {
       lead: () => voters.forEach((decide) => decide(1n)),
       follow: () => voters.forEach((decide) => decide(2n)),
+      abstain: () => abstain(),
       failRestoration: () => failRestoration(machines.member(1)).catch(ignore),
       desert: () => [2, 3].forEach((sid) => machines.member(sid).crash('kill')),
     },
@@ -148,13 +153,16 @@ async function failRestoration({ server, disk }: SimulatedMember): Promise<void>
 }
 
 /** Peers can't see that a silent server withdraws again, so only changes are recorded. */
-function recordElection(seen: string[]): ElectionService {
+function recordElection(seen: string[], onLook?: (abstained: () => void) => void): ElectionService {
   let last = ''
   const record = (conduct: string): void => {
     if (conduct !== last) seen.push((last = conduct))
   }
   return {
-    look: () => record('votes'),
+    look: (_, abstained) => {
+      onLook?.(abstained!)
+      record('votes')
+    },
     withdraw: () => record('is silent'),
     close: async () => record('is closed'),
     named: ignore,
