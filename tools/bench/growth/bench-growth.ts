@@ -12,6 +12,8 @@ export const sizes: readonly Size[] = [...requestSizes, ...stateSizes, ...recipe
 /** A row is repeated until it has used so much processor time, so that it pays its share of garbage collections. */
 const enoughMs = 30
 const maxRounds = 6
+/** In a round of this length, warming the code hardly counts. */
+const longRoundMs = 3000
 /** A square shows in every attempt, and noise doesn't. */
 const attempts = 3
 
@@ -100,6 +102,7 @@ async function measureRow(
     }
   }
   const first = await run(true)
+  if (first.ms > longRoundMs) return first
   let [rounds, ms, pieceMs] = [0, 0, first.pieceMs]
   for (; ms < enoughMs && rounds < maxRounds; rounds++) {
     const cost = await run(false)
