@@ -4,6 +4,7 @@ import type { Acl, EventTypeName, SessionId, Stat, Request, Result } from '../..
 /** Sends a request that is part of a call. Its paths are the server's. Rejects with a ZooKeeperError. */
 export type Ask = (request: Request) => Promise<Result>
 
+/** @public */
 export type { Acl, ErrorName, Stat } from '../../spec/vocabulary/index.js'
 
 /** Text is stored as UTF-8. */

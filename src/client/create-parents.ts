@@ -28,7 +28,7 @@ export function withParents<Created>(
  * Creates a znode, and its parents only if they are missing: the client may have no right to create any further up. The parents' creations are sent
  * together with the znode's. Then hardly anybody can delete one in between.
  */
-export async function createBelow<Created>(
+async function createBelow<Created>(
   path: string,
   create: () => Promise<Created>,
   createParent: (path: string) => Promise<unknown>,

@@ -21,7 +21,7 @@ const maxGap = 1 - reportDelay - 2 * maxLatency
 /** Allows for the client's own work in a measured latency. Three round trips with it still fit into the spare 1/40. */
 const tolerance = 1 / 200
 /** CLIENT-55c: after a pause, a `reportDelay` and three such round trips fit into the shortest lease that is granted. */
-export const fastLatency = (2 * maxLatency - reportDelay) / 3
+const fastLatency = (2 * maxLatency - reportDelay) / 3
 
 interface Touch {
   readonly sentAt: number
