@@ -279,7 +279,7 @@ const composition: Lane = {
   },
 }
 
-/** The overviews, by the name of the detailed diagram (full diagram) that each summarizes. */
+/** The overviews, by the name of the full diagram that each summarizes. */
 export const overviews: ReadonlyMap<string, Layout> = new Map<string, Layout>([
   [
     'election',
