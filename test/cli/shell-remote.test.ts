@@ -2,13 +2,15 @@
 // runner: alone, large
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { createServer } from 'node:net'
 import { text } from 'node:stream/consumers'
 import test from 'ava'
+import { OpCode } from '../../spec/vocabulary/index.js'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { cliPath } from '../support/cli.js'
 import { temporaryFile } from '../support/folders.js'
-import { Relay } from '../support/relay.js'
+import { eachFrame, Relay } from '../support/relay.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
 import { ann, authority, ownKeyStore } from '../support/secured-server.js'
 import { eventually } from '../support/until.js'
@@ -91,6 +93,29 @@ test.serial('a script can begin with addauth on a server that enforces authentic
     stdout: '[zookeeper]\n',
   })
   t.regex((await runShell([server.address, 'ls', '/'])).stderr, /enter addauth first/)
+})
+
+test.serial('create sends the operation that Apache 3.4 has, and nothing before it', async (t) => {
+  t.timeout(120_000)
+  await using server = await startServer()
+  const frames: Buffer[] = []
+  const listener = createServer((client) =>
+    client.on(
+      'data',
+      eachFrame(
+        (frame) => frames.push(frame),
+        () => {},
+        1000,
+      ),
+    ),
+  )
+  await using relay = await Relay.to(server.port, { listener })
+  t.like(await runShell([relay.address], 'create /a x'), { code: 0 })
+  const operations = frames.slice(1).map((frame) => frame.readInt32BE(4))
+  t.deepEqual(
+    operations.filter((code) => code !== OpCode.ping),
+    [OpCode.create, OpCode.closeSession],
+  )
 })
 
 test.serial('it reaches the one server of three that answers', async (t) => {

@@ -4,10 +4,10 @@ import type { Link, LinkListener, PeerNetwork } from '../../../src/base/platform
 import { Random } from '../../../src/base/random/random.js'
 import type { Client } from '../../../src/client/recipes/client.js'
 import { startClient } from '../../../src/client/start-client.js'
-import { FrameSplitter } from '../../../src/core/wire/index.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { ProcessHost } from '../../../src/simulate/recipes/process-host.js'
 import { SimulatedDisk } from '../../../src/simulate/simulated-disk.js'
+import { eachFrame, framed } from '../../support/relay.js'
 import { hostOf, SimulatedMachines } from '../../support/simulation/simulated-machines.js'
 
 export interface Cut {
@@ -52,6 +52,7 @@ export class Stage {
   private isDown = false
   private hasInterfered = false
   private readonly background: Promise<unknown>[] = []
+  private readonly loops: Promise<unknown>[] = []
 
   private constructor(private readonly plan: Plan) {
     this.expires = plan.cuts.some(({ expires }) => expires)
@@ -93,8 +94,6 @@ export class Stage {
     return values
   }
 
-  private readonly loops: Promise<unknown>[] = []
-
   private async run(scenario: Scenario): Promise<void> {
     const { network } = this.machines
     await this.machines.installStandalone(1, new SimulatedDisk(), config, {}).server.start()
@@ -128,22 +127,18 @@ export class Stage {
   private tap(link: Link, listen: (link: Link) => LinkListener): LinkListener {
     let isCut = false
     const passFrames = (deliver: (frame: Buffer) => void) => {
-      const splitter = new FrameSplitter(2 ** 24)
-      return (bytes: Uint8Array): void => {
-        splitter.push(Buffer.from(bytes))
-        while (!isCut && splitter.next()) {
-          const frame = Buffer.alloc(4 + splitter.end - splitter.start)
-          frame.writeInt32BE(frame.length - 4)
-          frame.set(splitter.bytes.subarray(splitter.start, splitter.end), 4)
-          const cut = this.countFrame()
-          isCut = cut !== undefined
-          if (cut?.when !== 'before') deliver(frame)
-          if (cut === undefined) continue
-          link.end()
-          this.later(() => listener.ended())
-          this.background.push(held(this.stayDown(cut)))
-        }
+      const pass = (frame: Buffer): void => {
+        if (isCut) return
+        const cut = this.countFrame()
+        isCut = cut !== undefined
+        if (cut?.when !== 'before') deliver(framed(frame))
+        if (cut === undefined) return
+        link.end()
+        this.later(() => listener.ended())
+        this.background.push(held(this.stayDown(cut)))
       }
+      const split = eachFrame(pass, () => assert.fail('a frame has an invalid length'), 2 ** 24)
+      return (bytes: Uint8Array) => split(Buffer.from(bytes))
     }
     const send = passFrames((frame) => link.send(frame))
     const listener = listen({ ...link, peer: link.peer, send, close: () => link.close() })

@@ -20,6 +20,6 @@ for (const [name, scenario] of Object.entries(scenarios))
       await Stage.play(scenario, plan).catch((error: Error) =>
         failures.push(`${JSON.stringify(plan)}: ${error.message}`),
       )
-    t.log(`${frames} frames, ${plans.length} runs, ${failures.length} failed`)
-    t.deepEqual(failures.slice(0, 3), [])
+    t.log(`${frames} frames, ${plans.length} runs`)
+    t.deepEqual(failures.slice(0, 3), [], `${failures.length} runs have failed`)
   })

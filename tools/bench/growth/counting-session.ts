@@ -37,6 +37,7 @@ export class CountingSession {
 
   /** Rejects on any other error than the expected one: a row must not measure a refusal by mistake. */
   async ask(requests: readonly Request[], expected: number = ErrorCode.Ok): Promise<void> {
+    if (requests.length === 0) return
     const writer = new JuteWriter(64)
     for (const [at, request] of requests.entries()) writeRequest(writer, at + 1, request)
     let answered = 0
