@@ -6,6 +6,7 @@ import { defaultConfig } from '../../src/server/config/config.js'
 import { configurationPage } from '../../src/server/config/configuration-page.js'
 import { parseProperties } from '../../src/server/config/properties.js'
 import { ConfigError, readConfig, setKey } from '../../src/server/config/read-config.js'
+import { ensembleProvider } from '../../src/server/config/settings/server-settings.js'
 import { apacheKeys } from './apache-keys.js'
 
 test('properties: comments, blank lines, the three separators and continuation lines', (t) => {
@@ -180,6 +181,8 @@ test('a near miss of a key that has an effect is rejected with a suggestion, wha
     clientProt: 'clientPort',
     syslimit: 'syncLimit',
     'zookeeper.snapcount': 'snapCount',
+    '-Dzookeeper.dataLogDir': 'dataLogDir',
+    'ZooKeper.forceSync': 'forceSync',
     skipAcl: 'skipACL',
     'db.autoCreate': 'db.autocreate',
   }
@@ -189,6 +192,10 @@ test('a near miss of a key that has an effect is rejected with a suggestion, wha
         instanceOf: ConfigError,
         message: `zoo.cfg:2: ${key} is not a key; did you mean ${right}? Correct the line, or remove it`,
       })
+})
+
+test('a near miss of authProvider is rejected if its value would have an effect', (t) => {
+  t.throws(() => read(`authprovider.1=${ensembleProvider}`), { message: /did you mean authProvider\.1\?/ })
 })
 
 test('an unknown key of TLS is rejected', (t) => {

@@ -259,7 +259,7 @@ function notesOn(written: string, value: string, place: string): readonly string
   if (known !== undefined) return [`${place}: ${written} is ignored: ${known.why}`]
   const meant = meantKey(key)
   const hint = meant === undefined ? '' : `; did you mean ${meant}?`
-  if (meant !== undefined && knownKey(meant) === undefined)
+  if (meant !== undefined && (knownKey(meant) === undefined || offeredKey(meant, value) !== undefined))
     throw new ConfigError(`${place}: ${written} is not a key${hint} Correct the line, or remove it`)
   // Apache's releases add keys that keep clients out.
   if (/^ssl\./i.test(key))
@@ -285,6 +285,8 @@ const names: readonly string[] = [
  * Capitals and punctuation don't count as slips, so `DATA_LOG_DIR` means `dataLogDir`.
  */
 function meantKey(name: string): string | undefined {
+  const [, first = '', rest = ''] = /^([^.]*)\.(.*)$/.exec(name) ?? []
+  if (closest(lettersOf(first), ['zookeeper'], 2) !== undefined) return meantKey(rest)
   const [number = ''] = /\d+$/.exec(name) ?? []
   const ofMembers = number === '' ? [] : ['server', 'group', 'weight'].map((kind) => `${kind}.${number}`)
   const family = families.find((start) => name.toLowerCase().startsWith(start.toLowerCase()))
