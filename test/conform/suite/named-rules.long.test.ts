@@ -45,7 +45,7 @@ const mistakes = [
   ],
   [
     'told-of-what-it-may-not-read',
-    'WATCHER-39: NodeDataChanged is sent to a client that may not read the znode',
+    'WATCHER-39: NodeCreated is sent to a client that may not read the znode',
     'WATCHER-39',
   ],
   [
