@@ -3,7 +3,7 @@
  * It queues the spec's outputs per connection, until the trace shows them in the same order.
  */
 import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
-import { isUnproved, isWriteRequest } from '../../../spec/service/serve-requests.js'
+import { isForbidden, isUnproved, isWriteRequest } from '../../../spec/service/serve-requests.js'
 import type { Asked, ConnectionId, ServiceOutput } from '../../../spec/service/service-events.js'
 import { mayThrottle } from '../../../spec/service/serve-throttled.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
@@ -62,9 +62,10 @@ export class ServiceReplay extends ServiceDriver {
     }
   }
 
-  /** Whether a request gets its reply only after its commit: a write, except those that are refused before (WIRE-58). */
+  /** Whether a request gets its reply only after its commit: a write, except those that are refused before (WIRE-54, WIRE-58). */
   private isOrdered(request: Asked, connection: ConnectionId): boolean {
-    return isWriteRequest(request) && !isUnproved(this.state, { type: 'serve', connection, now: this.time })
+    const serve = { type: 'serve', connection, now: this.time } as const
+    return isWriteRequest(request) && !isUnproved(this.state, serve) && !isForbidden(this.state, serve)
   }
 
   /** Checks an output of the trace. */

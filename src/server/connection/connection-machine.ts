@@ -36,8 +36,6 @@ export interface ConnectionHost<Connection> {
   hasUnanswered(connection: Connection): boolean
   /** Closes the connection after its last reply. */
   end(connection: Connection): void
-  /** Unbinds the connection from its session, which stays open. */
-  leaveSession(connection: Connection): void
   /** Unbinds the connection from its session, and removes its watches. */
   detach(connection: Connection): void
 }
@@ -167,7 +165,6 @@ export const connectionMachine = setupHostMethods<HostedConnection, ConnectionEv
           {
             guard: 'hasUnanswered',
             target: 'finishing',
-            actions: ['leaveSession'],
             meta: { rule: ['SERVICE-34', 'SERVICE-37', 'WIRE-58'] },
           },
           {
@@ -180,7 +177,7 @@ export const connectionMachine = setupHostMethods<HostedConnection, ConnectionEv
           {
             guard: 'hasUnanswered',
             target: 'finishing',
-            actions: ['reportBadInput', 'leaveSession'],
+            actions: ['reportBadInput'],
             meta: { rule: ['WIRE-16', 'WIRE-40'] },
           },
           {
@@ -201,7 +198,7 @@ export const connectionMachine = setupHostMethods<HostedConnection, ConnectionEv
           actions: ['detach', 'end'],
           meta: { rule: ['SERVICE-12', 'WATCHER-70'] },
         },
-        END: { target: 'closing', actions: ['detach', 'end'], meta: { rule: 'WATCHER-70' } },
+        END: { target: 'closing', actions: ['detach', 'end'], meta: { rule: ['SESSION-44', 'WATCHER-70'] } },
         LOST: { target: 'closed', actions: ['detach'], meta: { rule: 'WATCHER-70' } },
       },
     },

@@ -16,7 +16,8 @@ export async function traceOfLoad(seed: number, clients = 4, bursts = 8, burst =
   const server = await startServer({
     port: 0,
     dataDir,
-    config: { extendedTypes: true },
+    // With 3.9, a check outside a multi ends its connection.
+    config: { extendedTypes: true, release: seed % 2 === 0 ? '3.8' : '3.9' },
     tracer: lineTracer('server', (line) => trace.push(line)),
   })
   try {
