@@ -21,7 +21,9 @@ onPosix(test)('logs, snapshots, traces, backups and recovered data give other us
     'restore whole.bak restored --new',
   ])
     t.is(runCli(command.split(' '), { cwd }).status, 0, command)
-  const files = readdirSync(cwd, { recursive: true }).filter((path) => statSync(join(cwd, path)).isFile())
+  const files = readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    statSync(join(cwd, path)).isFile(),
+  )
   t.true(files.length > 10)
   t.deepEqual(
     files.filter((path) => (statSync(join(cwd, path)).mode & 0o007) !== 0),

@@ -80,10 +80,7 @@ test('an error is reported with its place', async (t) => {
   writeFileSync(file, '{"seed":1,"servers":3,"observers":0,"clients":1,"duration":1000,"faults":[{"at":-1}]}')
   const said = async (...args: readonly string[]) =>
     (await t.throwsAsync(() => run(...args), { instanceOf: UsageError })).message
-  t.regex(
-    await said('--schedule', file),
-    /s\.json: faults\[0\]\.at must be .* found -1$/,
-  )
+  t.regex(await said('--schedule', file), /s\.json: faults\[0\]\.at must be .* found -1$/)
   await t.throwsAsync(() => run('--schedule', join(folder, 'none.json')), {
     message: /none\.json: there is no such file/,
   })

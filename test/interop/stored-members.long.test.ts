@@ -196,7 +196,7 @@ test.serial('RECONFIGURATION-53: a member becomes standalone only by an operator
   writeFileSync(other, settings)
   writeFileSync(dynamic!, '')
   ensemble.start(2)
-  const [stored] = await logged(ensemble, 2, /lists no server, but (\S+) has this server's ensemble/)
+  const [stored] = await logged(ensemble, 2, /lists no server, but configuration \w+ in (\S+) has /)
   await ensemble.kill(2)
   writeFileSync(
     dynamic!,

@@ -32,10 +32,10 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
     })
   }
 
-  test(`SESSION-14: the password in the handshake’s answer is the id’s, on ${name}`, async (t) => {
+  test(`SESSION-14: the password in the handshake’s answer follows from the id only with Apache, on ${name}`, async (t) => {
     const [answer] = (await talk((await running).port, [hello({ passwd: null })], 1)).frames
     const id = answer!.readBigInt64BE(8)
-    t.deepEqual(answer!.subarray(20, 36), Buffer.from(passwordOf(id)))
+    t.is(answer!.subarray(20, 36).equals(passwordOf(id)), name !== 'zoospec')
     t.is(id >> 56n, 1n)
   })
 

@@ -1,7 +1,7 @@
 /** `docs/postmortem.md`, followed from servers that disagree to an ensemble that agrees. */
 // runner: alone
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
@@ -50,6 +50,8 @@ test('each command prints what the page shows, and its advice repairs the ensemb
 
   for (const sid of ensemble.sids) await ensemble.kill(sid)
   for (const [move] of advice.matchAll(/mv \S+ \S+/g)) execFileSync('sh', ['-c', move], { cwd: machines })
+  t.regex(advice, /initialize in the dataDir of servers 1 and 2/)
+  for (const sid of [1, 2]) writeFileSync(join(ensemble.dataDir(sid), 'initialize'), '')
   for (const sid of [3, 1]) ensemble.start(sid)
   await ensemble.untilServing(3, 1)
   ensemble.start(2)

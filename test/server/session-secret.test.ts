@@ -7,20 +7,27 @@ import { silent } from '../../src/base/platform/logger.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { outsideOf } from '../../src/server/io/server.js'
-import { Server } from '../../src/server/server.js'
+import { type RunningServer, Server } from '../../src/server/server.js'
+import type { Tracer } from '../../src/server/trace/trace-event.js'
 import { refused, start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 
-async function greet({ port }, session = {}) {
+interface Session {
+  readonly sessionId: bigint
+  readonly passwd: Buffer
+}
+
+async function greet({ port }: RunningServer, session?: Session): Promise<Session> {
   const client = await connectClient({ port, timeOut: 40_000, ...session })
   client.destroy()
   return { sessionId: client.sessionId, passwd: Buffer.from(client.passwd) }
 }
-const resumes = async (server, session) => (await greet(server, session)).sessionId === session.sessionId
-const guessed = ({ sessionId }) => ({ sessionId, passwd: Buffer.from(passwordOf(sessionId)) })
+const resumes = async (server: RunningServer, session: Session) =>
+  (await greet(server, session)).sessionId === session.sessionId
+const guessed = ({ sessionId }: Session) => ({ sessionId, passwd: Buffer.from(passwordOf(sessionId)) })
 
 /** Runs a server that has only Apache's formula, as Apache and earlier versions do. */
-async function startWithoutSecret(dataDir) {
+async function startWithoutSecret(dataDir: string) {
   const config = {
     ...defaultConfig(),
     dataDir,
@@ -28,7 +35,8 @@ async function startWithoutSecret(dataDir) {
     clientPortAddress: '127.0.0.1',
     preAllocSizeInKb: 64,
   }
-  const server = new Server({ ...outsideOf(config), secret: undefined }, { config, logger: silent })
+  const { secret: _, ...outside } = outsideOf(config)
+  const server = new Server(outside, { config, logger: silent })
   await server.start()
   return server
 }
@@ -47,7 +55,7 @@ test('SESSION-14: a standalone server refuses the password that follows from the
 
 test('SESSION-14: sessions survive an upgrade, and another one after a rollback', async (t) => {
   const dataDir = temporaryFolder(t)
-  const [open, secret] = [[], []]
+  const [open, secret]: [Session[], Session[]] = [[], []]
   for (let upgrades = 0; upgrades < 2; upgrades++) {
     const earlier = await startWithoutSecret(dataDir)
     open.push(await greet(earlier))
@@ -61,10 +69,10 @@ test('SESSION-14: sessions survive an upgrade, and another one after a rollback'
 })
 
 test('SESSION-14: a trace contains no secret password, whether it is given out or presented', async (t) => {
-  const passwords = []
-  const tracer = ({ input }) => {
-    const passwd = input.passwd ?? input.request?.passwd ?? input.response?.passwd
-    if (passwd !== undefined) passwords.push(Buffer.from(passwd))
+  const passwords: Buffer[] = []
+  const tracer: Tracer = ({ input }) => {
+    for (const part of [input, ...Object.values(input)])
+      if (part?.passwd !== undefined) passwords.push(Buffer.from(part.passwd))
   }
   const server = await start(temporaryFolder(t), {}, { tracer })
   const session = await greet(server)
@@ -79,7 +87,7 @@ test('SESSION-14: each directory has a secret of its own, and a damaged one is r
   const folders = [temporaryFolder(t), temporaryFolder(t)]
   for (const folder of folders) await (await start(folder)).stop()
   const files = folders.map((folder) => join(folder, 'version-2/sessionSecret'))
-  t.not(...files.map((file) => readFileSync(file, 'utf8').split('\n')[0]))
-  writeFileSync(files[0], '')
-  t.regex(await refused(t, folders[0]), /sessionSecret: expected a secret/)
+  t.is(new Set(files.map((file) => readFileSync(file, 'utf8').split('\n')[0])).size, 2)
+  writeFileSync(files[0]!, '')
+  t.regex(await refused(t, folders[0]!), /sessionSecret: expected a secret/)
 })

@@ -2,11 +2,23 @@
 // runner: computes, large
 import test, { type ExecutionContext } from 'ava'
 import { declareNew } from '../../src/simulate/ensemble/data-folder.js'
+import type { Keys } from '../../src/simulate/ensemble/fault.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
 
 /** Three servers that serve. Without `db.autocreate`, each of them was declared new once. */
-async function three(t: ExecutionContext, keys = { 'db.autocreate': false }): Promise<SimulatedEnsemble> {
-  const schedule = { seed: 1, servers: 3, observers: 0, clients: 1, duration: 0, undeclared: true, faults: [] }
+async function three(
+  t: ExecutionContext,
+  keys: Keys = { 'db.autocreate': false },
+): Promise<SimulatedEnsemble> {
+  const schedule = {
+    seed: 1,
+    servers: 3,
+    observers: 0,
+    clients: 1,
+    duration: 0,
+    undeclared: true,
+    faults: [],
+  }
   const ensemble = new SimulatedEnsemble(schedule, {
     steering: {
       config: { ...keys, 'readonlymode.enabled': false },
@@ -58,7 +70,7 @@ test('ELECTION-22: one that has lost its disk is sent the data by the others, an
 /** Server 3 misses writes. Then server 1 stops, the disk of server 2 is replaced, and servers 2 and 3 start. */
 async function replaceDisk(t: ExecutionContext) {
   const ensemble = await three(t, {})
-  const [holder, empty, stale] = ensemble.members
+  const [holder, empty, stale] = [ensemble.member(1), ensemble.member(2), ensemble.member(3)]
   stale.crash('kill')
   const { commits } = ensemble.counts
   await after(ensemble, 20_000)
@@ -86,7 +98,7 @@ test('ELECTION-22: an empty server votes once it is declared new, and the oracle
   declareNew(ensemble.member(2).disk)
   ensemble.member(2).start()
   await after(ensemble, 20_000)
-  t.regex(ensemble.violation.rule, /^BROADCAST-/)
+  t.regex(ensemble.violation!.rule, /^BROADCAST-/)
 })
 
 test('ELECTION-22: an empty server that crashes at any step of its first synchronization still loses no write', async (t) => {
@@ -101,7 +113,7 @@ test('ELECTION-22: an empty server that crashes at any step of its first synchro
     for (const member of ensemble.members) member.crash('kill')
     empty.start()
     await after(ensemble, 500)
-    const { epochs, tree } = empty.server
+    const { epochs, tree } = empty.server!
     const votesWithoutData = epochs.accepted > 0 && tree.lastProcessedZxid === 0n
     t.false(votesWithoutData, `operation ${operation}`)
   }

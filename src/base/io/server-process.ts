@@ -23,6 +23,8 @@ export interface ServerProcessOptions {
   readonly sid?: number
   /** What each start adds to the environment. */
   readonly variables?: () => Readonly<Record<string, string>>
+  /** Whether a file `initialize` lets the empty server vote in an ensemble that has had a leader (ELECTION-22). */
+  readonly isDeclaredNew?: boolean
   /** Called when the server ends without {@link ServerProcess.kill} or {@link ServerProcess.stop}. */
   readonly onFailure?: (exitCode: number | null) => void
 }
@@ -49,6 +51,7 @@ export class ServerProcess {
     const config = join(folder, 'zoo.cfg')
     mkdirSync(data, { recursive: true })
     if (sid !== undefined) writeFileSync(join(data, 'myid'), `${sid}\n`)
+    if (options.isDeclaredNew === true) writeFileSync(join(data, 'initialize'), '')
     this.configure(settings)
     const values = { config, dir: folder, port: String(clientPort), sid: String(sid ?? '') }
     this.command = command.replace(

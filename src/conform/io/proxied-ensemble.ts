@@ -70,7 +70,10 @@ export class ProxiedEnsemble {
     made.servers = members.map((member, at) => {
       const { sid, client: clientPort } = member
       const own = { folder: join(folder, String(sid)), settings: made.settingsOf(at + 1, all) }
-      return new RetriedProcess({ command, ...own, clientPort, sid }, portsOfMember(member))
+      return new RetriedProcess(
+        { command, ...own, clientPort, sid, isDeclaredNew: true },
+        portsOfMember(member),
+      )
     })
     return made
   }

@@ -144,6 +144,7 @@ export class Stage {
         ],
         clientPort: own.client,
         sid,
+        isDeclaredNew: true,
       },
       portsOfMember(own),
     )

@@ -2,18 +2,20 @@
 // runner: large
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { fill } from '../../support/data-directory.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { Members } from '../../support/members.js'
 import { until } from '../../support/until.js'
 
-async function threeMembers(t) {
-  const warnings = []
-  const logger = { debug() {}, info() {}, error() {}, warn: (_, message) => warnings.push(message) }
+async function threeMembers(t: ExecutionContext) {
+  const warnings: string[] = []
+  const logger = logMessagesTo(warnings, 'warn')
   const members = await Members.make(t, 3, { logger })
-  const serve = (...sids) => members.untilServing(...sids)
-  const warns = (pattern) => until(String(pattern), () => warnings.some((message) => pattern.test(message)))
+  const serve = (...sids: number[]) => members.untilServing(...sids)
+  const warns = (pattern: RegExp) =>
+    until(String(pattern), () => warnings.some((message) => pattern.test(message)))
   return { members, serve, warns }
 }
 
@@ -24,7 +26,7 @@ test('ELECTION-29: a standalone server refuses the leader of two empty ones, and
   await serve(2, 3)
   await members.start(1)
   await warns(/writes of a standalone server up to zxid 0x2.*stop the others, move their version-2/)
-  t.is(members.servers.get(1).core, undefined)
+  t.is(members.server(1).core, undefined)
   for (const sid of [2, 3]) await members.stop(sid)
   for (const sid of [2, 3])
     renameSync(join(members.dataDir(sid), 'version-2'), join(members.dataDir(sid), 'away'))

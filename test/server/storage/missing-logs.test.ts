@@ -1,28 +1,28 @@
 /** A server whose logs are missing refuses to start, and one that has none yet starts. */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { create, filesOf, fill, pathsOf, refused, start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 
 const names = Array.from({ length: 30 }, (_, at) => `n${at}`)
 
 /** A server with a `dataLogDir` has written the znodes, and stopped. Its disk for logs is then unmounted. */
-async function unmounted(t, written = ['a'], config = {}) {
-  const [dataDir, dataLogDir] = ['data', 'logs'].map((name) => join(temporaryFolder(t), name))
+async function unmounted(t: ExecutionContext, written = ['a'], config = {}) {
+  const [dataDir, dataLogDir] = [temporaryFolder(t), join(temporaryFolder(t), 'logs')]
   await fill(dataDir, [written], { dataLogDir, ...config })
   renameSync(dataLogDir, `${dataLogDir}.away`)
   mkdirSync(dataLogDir)
   return { dataDir, dataLogDir, logs: join(dataLogDir, 'version-2') }
 }
 
-async function pathsAtStart(dataDir, config = {}) {
+async function pathsAtStart(dataDir: string, config = {}) {
   const server = await start(dataDir, config)
   await server.stop()
   return pathsOf(server)
 }
 
-const removeMarker = (dataDir) => rmSync(join(dataDir, 'version-2/usesLogDir'))
+const removeMarker = (dataDir: string) => rmSync(join(dataDir, 'version-2/usesLogDir'))
 
 test('SERVICE-78: an empty dataLogDir is refused at each start, until its disk is back', async (t) => {
   const { dataDir, dataLogDir, logs } = await unmounted(t)

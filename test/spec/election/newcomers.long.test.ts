@@ -2,20 +2,21 @@
 // runner: computes
 import test from 'ava'
 import { electionMachine } from '../../../spec/election/election-machine.js'
+import type { OwnHistory } from '../../../spec/election/election-types.js'
 import { majority } from '../../../spec/quorum/quorum.js'
 import { boundedElection } from '../../../src/check/systems/bounded-election.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { explore, type State } from './explore-election.js'
 
-const empty = { zxid: 0, peerEpoch: 0, origin: 'empty' }
-const withoutOrigin = ({ zxid, peerEpoch }) => ({ zxid, peerEpoch })
+const empty: OwnHistory = { zxid: 0, peerEpoch: 0, origin: 'empty' }
+const withoutOrigin = ({ zxid, peerEpoch }: OwnHistory) => ({ zxid, peerEpoch })
 const bounds = { rounds: 1, crashes: 0, lapses: 0, epochs: 1, capacity: 1, repeats: false }
 const ensemble = { quorums: [majority([1, 2, 3])], observers: [] }
 
 /** Server 1 has the acknowledged write 2. Counts the states in which it has dropped that write, and those in which all have it. */
-function exploreWith(histories) {
+function exploreWith(histories: readonly OwnHistory[]) {
   const count = {
-    lost: ({ world }: State) => world.histories[0].zxid !== 2,
+    lost: ({ world }: State) => world.histories[0]!.zxid !== 2,
     spread: ({ world }: State) => world.histories.every(({ zxid }) => zxid === 2),
   }
   return explore(boundedElection({ ...bounds, ensemble, histories }, compiledElection(electionMachine)), {
@@ -36,8 +37,8 @@ for (const [title, histories] of [
   test(`${title}, whatever the order of starts`, (t) => {
     const { broken, counts } = exploreWith(histories)
     t.deepEqual({ broken, lost: counts.lost }, { broken: null, lost: 0 })
-    t.true(counts.spread > 0)
-    t.true(exploreWith(histories.map(withoutOrigin)).counts.lost > 0, 'without the rule, the write is lost')
+    t.true(counts.spread! > 0)
+    t.true(exploreWith(histories.map(withoutOrigin)).counts.lost! > 0, 'without the rule, the write is lost')
   })
 
 test('ELECTION-22, ELECTION-87: empty servers can always finish their first election', (t) => {

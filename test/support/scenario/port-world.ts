@@ -46,7 +46,7 @@ export class PortWorld implements World {
   /** Ends all sessions and deletes all nodes, for the next scenario. */
   async end(): Promise<void> {
     for (const [id] of this.names) {
-      const client = await connectClient({ port: this.port, sessionId: id, passwd: this.passwords.get(id) })
+      const client = await connectClient({ port: this.port, sessionId: id, passwd: this.passwords.get(id)! })
       if (client.sessionId !== 0n) await client.close()
     }
     await this.observer.request({
