@@ -1,15 +1,25 @@
 /**
- * esbuild's options for a CommonJS bundle that Jest can load with its defaults. Packages stay outside. Bundlers and Node's own
+ * esbuild's options for a CommonJS bundle that Jest can load with its defaults. Most packages stay outside. Bundlers and Node's own
  * `require` get the ES modules instead, by the conditions `module` and `module-sync`.
  */
-import type { BuildOptions } from 'esbuild'
+import type { BuildOptions, Plugin } from 'esbuild'
+
+/** `@exodus/bytes` exists only as an ES module, which Jest can't load, so it goes into the bundle. */
+const packagesOutside: Plugin = {
+  name: 'packages outside',
+  setup({ onResolve }) {
+    onResolve({ filter: /^[^.]/ }, ({ path, kind }) =>
+      kind === 'entry-point' || path.startsWith('@exodus/bytes/') ? undefined : { path, external: true },
+    )
+  },
+}
 
 export const commonJs = {
   bundle: true,
   platform: 'node',
   format: 'cjs',
   target: 'node20',
-  packages: 'external',
+  plugins: [packagesOutside],
   // Jest rejects `import()` too.
   supported: { 'dynamic-import': false },
   // The modules pass their URL only to `createRequire`, which also accepts a path.
@@ -17,4 +27,4 @@ export const commonJs = {
   // Jest's environment for browsers lacks these two globals.
   banner: { js: "'use strict'\nconst { TextDecoder, TextEncoder } = require('node:util')" },
   logLevel: 'warning',
-} as const satisfies BuildOptions
+} satisfies BuildOptions
