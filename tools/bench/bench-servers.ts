@@ -3,7 +3,7 @@
  * targets. Without Apache it measures zoospec alone.
  */
 import { parseArgs } from 'node:util'
-import { currentRelease } from '../install/apache-releases.js'
+import { newestRelease } from '../install/apache-releases.js'
 import { benchClients } from './clients/bench-clients.js'
 import { clientTable } from './clients/client-table.js'
 import { hasApache } from './contenders.js'
@@ -96,7 +96,7 @@ async function main(): Promise<void> {
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
   if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
-    say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
+    say(`Apache ZooKeeper ${newestRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || only.some((text) => name.includes(text))
   const usual = ['disks', 'neighbours'].includes(what ?? '')

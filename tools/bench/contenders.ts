@@ -7,17 +7,12 @@ import { promisify } from 'node:util'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { freePort } from '../../src/base/io/free-ports.js'
-import {
-  apacheJars,
-  currentRelease,
-  isReleaseInstalled,
-  loggerClassPath,
-} from '../install/apache-releases.js'
+import { apacheJars, newestRelease, isReleaseInstalled, loggerClassPath } from '../install/apache-releases.js'
 
 const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 const echo = fileURLToPath(new URL('./echo.js', import.meta.url))
 
-export const hasApache = isReleaseInstalled(currentRelease)
+export const hasApache = isReleaseInstalled(newestRelease)
 
 export type ContenderName = 'apache' | 'zoospec'
 
@@ -95,7 +90,7 @@ export function apache(folder: string, config: string): [string, string[]] {
       '-XX:+HeapDumpOnOutOfMemoryError',
       '-XX:OnOutOfMemoryError=kill -9 %p',
       '-cp',
-      [...apacheJars(currentRelease), ...loggerClassPath(currentRelease)].join(':'),
+      [...apacheJars(newestRelease), ...loggerClassPath(newestRelease)].join(':'),
       '-Dcom.sun.management.jmxremote',
       '-Dcom.sun.management.jmxremote.local.only=true',
       'org.apache.zookeeper.server.quorum.QuorumPeerMain',

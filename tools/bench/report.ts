@@ -1,5 +1,5 @@
 /** The bench's table and its JSON: medians side by side, the ratio, the target, and whether it is met. */
-import { currentRelease } from '../install/apache-releases.js'
+import { newestRelease } from '../install/apache-releases.js'
 import { alignColumns } from '../../src/base/text/wrap-lines.js'
 import type { ContenderName } from './contenders.js'
 import {
@@ -120,7 +120,7 @@ export function table(lines: readonly Row[], results: Pick<Results, 'ceiling'>):
     isMet === null ? '' : isMet ? 'met' : 'MISSED',
     Object.values(warmUp).map(formatWarmUp).join(', '),
   ])
-  const all = [['load', `Apache ${currentRelease}`, 'zoospec', 'ratio', 'target', '', 'warm-ups'], ...cells]
+  const all = [['load', `Apache ${newestRelease}`, 'zoospec', 'ratio', 'target', '', 'warm-ups'], ...cells]
   const text = alignColumns(all, (column) => column > 0).map((line) => line.trimEnd())
   const ceilings = [...results.ceiling].map(
     ([shape, { throughput }]) => `the generator reaches ${perSecond(throughput)} on an echo with ${shape}`,

@@ -3,13 +3,13 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../checkout.js'
 
-export const apacheReleases = ['3.8.0', '3.8.7', '3.9.6', '3.9.7'] as const
+export const apacheReleases = ['3.8.0', '3.8.7', '3.9.6', '3.9.7', '3.10.0'] as const
 export type ApacheRelease = (typeof apacheReleases)[number]
 
-/** The peer of the gate and of the benchmarks. */
+/** The peer of the pre-merge checks. */
 export const currentRelease: ApacheRelease = '3.9.6'
 
-/** The release to which we advise operators to upgrade. */
+/** The release to which we advise operators to upgrade, and the peer of the benchmarks. */
 export const newestRelease: ApacheRelease = apacheReleases.at(-1)!
 
 /** The spec doesn't describe this release. A test only checks that `zoospec conform` doesn't harm it. */
@@ -28,7 +28,7 @@ const fromDebian = ['zookeeper', 'netty-codec', 'netty-resolver', 'servlet-api']
   (name) => `/usr/share/java/${name}.jar`,
 )
 
-/** The jars of a release, the server's own first. 3.8.0 is Debian's package, and `pom.xml` brings the others. */
+/** The jars of a release, the server's own first. 3.8.0 is Debian's package, and `pom.xml` brings the others. They share the libraries of 3.9.6, so 3.10.0 lacks the Jetty 12 of its admin server. */
 export function apacheJars(release: ApacheRelease | typeof olderRelease): readonly string[] {
   if (release === '3.8.0') return fromDebian
   const own = ['zookeeper', 'zookeeper-jute'].map((name) => join(fromMaven, `${name}-${release}.jar`))

@@ -1,7 +1,7 @@
 /** The loads of `npm run bench -- disks`, and the tables of their results. */
 import { numbered } from '../../../src/base/text/format-numbers.js'
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
-import { currentRelease } from '../../install/apache-releases.js'
+import { newestRelease } from '../../install/apache-releases.js'
 import { formatSpread, formatWarmUp, microseconds, perSecond, type Summary } from '../figures.js'
 
 export interface DiskLoad {
@@ -57,7 +57,7 @@ function formatRows(title: string, rows: readonly DiskRow[]): string[] {
   if (rows.length === 0) return []
   const head = [
     title,
-    `Apache ${currentRelease}`,
+    `Apache ${newestRelease}`,
     'best flushDelay',
     'zoospec',
     'ratio',

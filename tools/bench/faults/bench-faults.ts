@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
 import { connect } from '../../../src/client/io/connect.js'
-import { currentRelease } from '../../install/apache-releases.js'
+import { newestRelease } from '../../install/apache-releases.js'
 import type { ContenderName } from '../contenders.js'
 import { WellBehavedClient } from '../overload/well-behaved-client.js'
 import type { BenchOptions } from '../rounds.js'
@@ -98,7 +98,7 @@ async function measure(ensemble: FaultyEnsemble, fault: Fault): Promise<Outcome>
 }
 
 export function faultTable(rows: readonly FaultRow[]): string {
-  const head = ['fault', 'limits', `Apache ${currentRelease}`, 'lost', 'zoospec', 'lost', 'target']
+  const head = ['fault', 'limits', `Apache ${newestRelease}`, 'lost', 'zoospec', 'lost', 'target']
   const cells = rows.map((row) => [
     row.name,
     row.limits.join('/'),
