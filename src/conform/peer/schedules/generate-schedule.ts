@@ -256,6 +256,8 @@ class ChoiceWeights {
   of(action: Action): number {
     if (action.kind === 'world') {
       const { do: what } = action.action as WorldAction
+      // Stored baselines name a schedule by its seed, so an action that never occurs must not shift the random numbers.
+      if (what === 'hand over') return 0
       return weights[what] * this.factor(what)
     }
     if (action.kind === 'local') return delivery * this.factor(`${action.event.type} ${action.process}`)
