@@ -86,7 +86,14 @@ export const guardReasons: Readonly<Record<string, readonly string[]>> = {
   'to save states, a lock is released only for the moment of one keep-alive': [
     'lease/connecting.WELCOME#2 isHeld: never false',
   ],
-  'nobody deletes the parent, so only exhausted numbers refuse the write': [],
+  'nobody deletes the parent, so only exhausted numbers refuse the write': [
+    'queue/putting.REFUSED#1 isExhausted: never false',
+    'topic/publishing.REFUSED#1 isExhausted: never false',
+  ],
+  "no model deletes a reader's place": ['topic/following.looking.CHILDREN#1 hasNoPlace: never true'],
+  'no model has a server with an empty disk': [
+    'election/looking.NOTIFICATION#2 disprovesNewEnsemble: never true',
+  ],
   'a member learns of the loss of its znode first, by ENDED or DELETED': [
     'membership/changing.looking.ZNODE#1 isOwn: never false',
   ],

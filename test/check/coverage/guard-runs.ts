@@ -37,6 +37,7 @@ export const guardRuns: readonly Run[] = [
   recipe('counter', { sets: true }),
   ...['barrier', 'queue', 'topic'].map((model) => recipe(model, { exhaustion: true })),
   recipe('value'),
+  { model: 'lock', bounds: { lag: 0 }, states: 2000 },
   { model: 'queue', bounds: { lag: 0 }, states: 5000 },
   { model: 'topic', bounds: { lag: 0, calls: 4, symmetry: false }, walks: 500 },
   { model: 'recovery', bounds: { writes: 8 }, walks: 200 },
