@@ -56,7 +56,7 @@ test('each command prints what the page shows, and its advice repairs the ensemb
   await ensemble.untilServing(3, 1)
   ensemble.start(2)
   await ensemble.untilServing(1, 2, 3)
-  play(4, 0)
+  t.regex(play(4, 3), /not compared: (?!.*--reads).*znodes? with an ACL that forbids reading/)
   await using client = await connect(`127.0.0.1:${ensemble.clientPort(1)}`)
   t.is(await client.exists('/w/watcher-683'), null)
   t.not(await client.exists('/w'), null)
