@@ -100,7 +100,7 @@ readerTest('on a phone, a table of sentences has whole lines, and names its colu
 
 readerTest('a wide screen shows all columns of the widest tables', async (t, { go, page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
-  for (const name of ['known-bugs', 'findings', 'configuration', 'clients']) {
+  for (const name of ['known-bugs', 'findings', 'configuration', 'client-libraries']) {
     await go(`${name}.html`)
     t.is(await page.evaluate<number>(cut('.table')), 0, name)
   }

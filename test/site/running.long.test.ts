@@ -138,7 +138,7 @@ test('an arrow of an outer state is offered and marked only where it begins', as
   await litOn(page)
   const fromSettling = page.locator('[data-from$=settling] [data-takes]')
   t.is(await fromSettling.getAttribute('aria-disabled'), 'true')
-  await phrase(page, 'looking/NOTIFICATION/5').click()
+  await phrase(page, 'looking/NOTIFICATION/6').click()
   t.is(await page.locator('[data-from] .is-taken').count(), 1)
 })
 

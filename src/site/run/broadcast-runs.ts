@@ -82,6 +82,7 @@ export const pairRun: RunnableDiagram<Queues> = {
     isAdmitted: 'the follower has no newer members than the leader',
     makesQuorumConnected: 'a quorum has connected',
     makesQuorumAccepted: 'a quorum has accepted the epoch',
+    wouldSkipMembers: 'the learner has missed a reconfig that NEWLEADER can’t tell it about',
     isSynchronizing: 'a follower has accepted the epoch, and waits for what it lacks',
     makesQuorumWithItself: 'only the leader’s own disk is missing for a quorum',
     makesQuorumSynced: 'a quorum has acknowledged NEWLEADER',

@@ -21,6 +21,11 @@ const ensemble = { quorums: [majority([1, 2, 3])], observers: [4] }
 const lastZxids = [5, 3, 8, 5].map((counter) => makeZxid(1, counter))
 const historyOf = (sid: number) => ({ zxid: lastZxids[sid - 1]!, peerEpoch: 1 })
 
+const ownHistory = ({ snapshots: [snapshot], world }: RunState<Peers>) =>
+  world.isEmpty
+    ? ({ zxid: 0, peerEpoch: 0, origin: 'empty' } as const)
+    : historyOf((snapshot!.context as ElectionContext).server.sid)
+
 const formatVote = (vote: Vote | null): string =>
   vote === null || vote.leader === nobody ? 'nobody' : `server ${vote.leader}`
 
@@ -31,8 +36,8 @@ interface Progress {
 }
 const stages = { ownVote: 0, betterVote: 1, observerVote: 2, settled: 3, handedOver: 4 }
 
-/** The progress that the other servers have reported, by their sids. */
-type Peers = Readonly<Record<number, Progress>>
+/** The progress that the other servers have reported, by their sids, and whether this server's disk is empty. */
+type Peers = Readonly<Record<number, Progress>> & { readonly isEmpty?: true }
 type ElectionOffer = Offer<Peers, ElectionEvent>
 
 function notifications({ snapshots: [snapshot], world }: RunState<Peers>): readonly ElectionOffer[] {
@@ -132,10 +137,14 @@ export const electionRun: RunnableDiagram<Peers> = {
   situations: {
     voter: situation('Server 1, one of three voters', electionMachine, serverOf(1, ensemble), {}),
     observer: situation('Server 4, an observer', electionMachine, serverOf(4, ensemble), {}),
+    empty: situation('Server 1, with an empty disk', electionMachine, serverOf(1, ensemble), {
+      isEmpty: true,
+    }),
   },
   conditions: {
     isFromLooking: 'a looking server has a vote that is no better than this one',
     isFromNonVoter: 'the sender is an observer',
+    disprovesNewEnsemble: 'this server’s disk is empty, and the vote shows that there has been a leader',
     isIgnored: 'the vote is for a server that is no voter',
     isLagging: 'there has been an earlier round',
     isOfLaterRound: 'the vote is of a later round',
@@ -150,7 +159,7 @@ export const electionRun: RunnableDiagram<Peers> = {
   offers(state): readonly ElectionOffer[] {
     const snapshot = state.snapshots[0]!
     const { server } = snapshot.context as ElectionContext
-    const history = historyOf(server.sid)
+    const history = ownHistory(state)
     return [
       { event: { type: 'START', history }, text: 'it starts' },
       { event: { type: 'SETTLE' }, text: 'no better vote has come' },
@@ -174,10 +183,10 @@ export const electionRun: RunnableDiagram<Peers> = {
     ]
   },
   explain: ({ taken }) => ({ rule: taken.find(({ guard }) => guard === 'hasQuorum')?.rules[0] }),
-  variables({ snapshots: [snapshot] }) {
-    const { server, round, vote, received } = snapshot!.context as ElectionContext
+  variables(state) {
+    const { round, vote, received } = state.snapshots[0]!.context as ElectionContext
     return {
-      'Its last zxid': formatZxid(historyOf(server.sid).zxid),
+      'Its last zxid': formatZxid(ownHistory(state).zxid),
       Round: round === 0 ? 'none yet' : String(round),
       'It votes for': formatVote(vote),
       'Other votes':
