@@ -75,7 +75,7 @@ const cases: readonly (readonly [keyof typeof changes, Rollout, RegExp, string?,
   ],
   ['keptField', true, holds],
   ['droppedField', true, /^SERVICE-25 version of \/a is 1 on new server 1, but 0/],
-  ['undeclaredField', true, holds],
+  ['undeclaredField', true, /^SERVICE-25 version of \/a is 1 on new server 1, but 0/],
   ['emptyAclLocks', 'offline', holds, usual, { requests: 2 }],
   [
     'emptyAclLocks',
