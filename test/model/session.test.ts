@@ -36,8 +36,12 @@ test.serial(
     t.deepEqual(coverage.missedOutcomes(sessionMachine, localSessionMachine, sessionLifeMachine), [])
     t.deepEqual(
       coverage.missedOutcomes(connectionMachine).filter((each) => /CONNECT|SESSION-/.test(each)),
-      // A session can't end before its creation is committed, so only a server that stops takes this one.
-      ['connection.establishing: END #1 SESSION-34 SESSION-44'],
+      // A session can't end before its creation is committed, so only a server that stops takes the first one. The second
+      // follows a refused request. The probes below take both.
+      [
+        'connection.establishing: END #1 SESSION-34 SESSION-44',
+        'connection.finishing: END #1 SESSION-44 WATCHER-70',
+      ],
     )
     // The session's machines have no stops, bad frames, words or failed logins, so these paths run without them.
     for (const probe of connectionProbes) await coverage.during(probe)

@@ -35,7 +35,8 @@ async function startWithoutSecret(dataDir: string) {
     clientPortAddress: '127.0.0.1',
     preAllocSizeInKb: 64,
   }
-  const { secret: _, ...outside } = outsideOf(config)
+  const outside = { ...outsideOf(config) }
+  delete outside.secret
   const server = new Server(outside, { config, logger: silent })
   await server.start()
   return server

@@ -36,6 +36,17 @@ export const chooseList = (disk: SimulatedDisk): void => touch(disk, `${dataDir}
 /** ELECTION-22 */
 export const declareNew = (disk: SimulatedDisk): void => touch(disk, declarationIn(dataDir))
 
+/** Before an ensemble's first start. @param onlyIfDemanded leaves out the servers whose settings let them start undeclared */
+export function declareAllNew(members: readonly NewMember[], onlyIfDemanded = false): void {
+  for (const { disk, options } of members)
+    if (!onlyIfDemanded || options.config.dbAutocreate === false) declareNew(disk)
+}
+
+interface NewMember {
+  readonly disk: SimulatedDisk
+  readonly options: { readonly config: { readonly dbAutocreate?: boolean } }
+}
+
 function touch(disk: SimulatedDisk, path: string): void {
   disk.makeFolder(dataDir)
   disk.create(path).close()

@@ -13,7 +13,7 @@ import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
 import { changingKeys, configFile, password, specGroups, specSettings } from './config-file.js'
-import { declareNew } from './data-folder.js'
+import { declareAllNew } from './data-folder.js'
 import { refusesHandshakes } from './draw-settings.js'
 import { type EnsembleClient, type EnsembleClientOptions, requestedTimeouts } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
@@ -242,8 +242,7 @@ export class SimulatedEnsemble {
   }
 
   start(): void {
-    for (const { disk, options } of this.members)
-      if (this.schedule.undeclared !== true || options.config.dbAutocreate === false) declareNew(disk)
+    declareAllNew(this.members, this.schedule.undeclared)
     for (const member of this.members) member.start()
     this.operator?.second?.start()
     this.reader?.start()
