@@ -37,7 +37,7 @@ export function supportsColor(stream: { readonly isTTY?: boolean }, environment:
 
 /** Colours for a terminal; none for a file or a pipe, or if they are disabled. */
 export const paintFor = (stream: { readonly isTTY?: boolean }, environment: Environment): Paint =>
-  createPaint(supportsColor(stream, environment))
+  supportsColor(stream, environment) ? createPaint(true) : noPaint
 
 /** The appearance of text: the available width, and the colours. */
 export interface Look {
