@@ -60,8 +60,10 @@ test.serial('election: a redirect changes notifications or decisions', async (t)
       server.run(command).filter(({ type }) => type !== 'STEPPED'),
     )
   })
-  // Traces must tell these two states apart (ELECTION-15), and the model test compares them. The answer follows the configuration.
   t.deepEqual(await findUnnoticed([electionMachine], probes), [
+    // A server that abstains has no quorum, so counting leads there anyway (ELECTION-22).
+    'election.looking: NOTIFICATION #2 to collecting',
+    // Traces must tell these two states apart (ELECTION-15), and the model test compares them. The answer follows the configuration.
     'election.looking.decided: always #2 to observing',
     'election.looking.decided: always #3 to following',
   ])

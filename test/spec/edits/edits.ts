@@ -20,7 +20,7 @@ export const edits: Readonly<Record<string, Edit>> = {
   'ELECTION-40: a server ignores a better vote': {
     machine: 'election',
     source: ["actions: 'adopt'", "actions: 'record'"],
-    states: { looking: { on: { NOTIFICATION: { '#5': { actions: 'record' } } } } },
+    states: { looking: { on: { NOTIFICATION: { '#6': { actions: 'record' } } } } },
     scenario: 'spec/election/scenarios/empty-start.txt',
     blocks: 3,
     check: '--model election --servers 2 --rounds 1',
