@@ -70,7 +70,7 @@ test('clients use recipes, and their story is a part of the log', async (t) => {
   t.regex(text, /^ +\d\.\d{3} s {2}client1 {2}has the lock with token 0x/m)
   writeFileSync(file, scheduleText({ ...schedule, recipes: ['bridge'] }))
   await t.throwsAsync(run('--schedule', file), {
-    message: /s\.json: "recipes" is \["bridge"\]; expected a list of lock, shared-lock/,
+    message: /s\.json: recipes\[0\] must be one of lock, shared-lock.* found "bridge"/,
   })
 })
 
