@@ -36,7 +36,7 @@ test('FILES-12, FILES-46: zoospec recovers from the files of any seed, and from 
   const cases = [...fileCases(seed), ...crashCases().filter(({ crashes }) => crashes.settings !== undefined)]
   t.deepEqual(
     await run(`${serve} {config}`, cases),
-    cases.map(() => 'kept'),
+    cases.map(() => 'passed'),
   )
 })
 

@@ -86,7 +86,7 @@ if (!isApacheInstalled) {
       const { case: one, outcome, deviation, why, transcript } = result
       const needsMore = serverActionsOf(one).length > 0 || serversOf(one) > 1
       if (outcome === 'skipped') t.true(needsMore, `${one.name}: ${why}`)
-      if (outcome !== 'broken') continue
+      if (outcome !== 'failed') continue
       const isRace = /^pending-(acl|close)-ignored$/.test(deviation!.code ?? '')
       if (isRace && racesInApache(one)) t.log(`lost a race: ${one.name}`)
       else if (isRace || waiverOf(result, waivers) === undefined)

@@ -126,6 +126,6 @@ withApache(`random programs don't harm Apache ${apacheRelease}`, async (t) => {
     }
     return runRandomPrograms({ ...visit, run }, { seed, milliseconds: 60_000 })
   })
-  t.is(outcome, 'kept')
+  t.is(outcome, 'passed')
   t.true(await ensemble.survivesRestart())
 })

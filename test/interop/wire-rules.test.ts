@@ -7,10 +7,12 @@ import { passwordOf } from '../../spec/session/password.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { exchangesBelow } from '../../src/conform/suite/bytes/byte-cases.js'
 import { runExchange } from '../../src/conform/suite/bytes/run-exchange.js'
-import { markedInEdition5 } from '../../src/conform/suite/report/later-skips.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
+
+/** The rules whose destructive exchanges Apache survives. */
+const survived = new Set(['ACL-45,ACL-40', 'SESSION-19', 'WATCHER-66', 'WIRE-11', 'WIRE-40'])
 
 const ours = () => startTemporary({ config: { maxClientCnxns: 0, extendedTypes: true } })
 
@@ -20,7 +22,7 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
 
   for (const exchange of exchangesBelow('')) {
     const { rule, title, isOursAlone, zxids, isDestructive } = exchange
-    const mayHarm = isDestructive === true && !markedInEdition5.has(rule.replaceAll(' ', ''))
+    const mayHarm = isDestructive === true && !survived.has(rule.replaceAll(' ', ''))
     if ((isOursAlone === true || mayHarm) && name !== 'zoospec') continue
     // The tests count zxids, so the serial ones run first, one by one.
     const run = zxids === undefined ? test : test.serial

@@ -1,4 +1,4 @@
-/** Earlier reports still serve as baselines, also those without codes. Each was printed by its release, for the cases and the mistake of this test. */
+/** The baselines of earlier versions still work. Each was written by its release, for the case and the mistake of this test. */
 // runner: large
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
@@ -6,6 +6,7 @@ import { startServer } from '../../src/server/io/embedded-server.js'
 import { startAlteringProxy } from '../conform/suite/altering-proxy.js'
 import { runConform } from '../conform/suite/run-conform.js'
 import { temporaryFile } from '../support/folders.js'
+import { fails, passes, report } from '../conform/report/runs.js'
 
 /** Tests a server that returns another error for BadVersion. */
 async function conformWith(t: ExecutionContext, err: ErrorCode, ...flags: readonly string[]) {
@@ -20,21 +21,49 @@ async function conformWith(t: ExecutionContext, err: ErrorCode, ...flags: readon
   return runConform(`${proxy.port}`, '--only', 'a deletion with a wrong version fails', ...flags)
 }
 
-async function acceptsOnlyItsOwn(t: ExecutionContext, baseline: string): Promise<void> {
-  const same = await conformWith(t, ErrorCode.NotEmpty, '--baseline', baseline)
-  t.is(same.code, 0, same.text)
-  const other = await conformWith(t, ErrorCode.NoNode, '--baseline', baseline)
-  t.is(other.code, 1)
-  t.regex(other.text, /failed in another way in the baseline/)
-}
+const reports = ['fecbd58d', 'e7f3c532', '557b43db', 'df7baa61', '94b87f46', '45775178', 'f9482cb1a']
 
-for (const release of ['fecbd58d', 'e7f3c532', '557b43db', 'df7baa61', '94b87f46', '45775178'])
-  test(`a report of ${release} accepts its own failure, and no other`, (t) =>
-    acceptsOnlyItsOwn(t, `test/stored-data/files/${release}/baseline.json`))
+for (const file of [...reports.map((release) => `${release}/baseline.json`), '0.5.0/baseline.txt'])
+  test(`${file} accepts its failure, and lists the case once it passes`, async (t) => {
+    const flags = ['--baseline', `test/stored-data/files/${file}`]
+    const same = await conformWith(t, ErrorCode.NotEmpty, ...flags)
+    t.is(same.code, 0, same.text)
+    t.regex(same.text, /^1 case expected to fail/)
+    const fixed = await conformWith(t, ErrorCode.BadVersion, ...flags)
+    t.regex(fixed.text, /^now passing.*\n +server case a deletion with a wrong version fails\n/)
+  })
 
-test('a report with codes does so in any wording', async (t) => {
-  const { text } = await conformWith(t, ErrorCode.NotEmpty, '--json')
-  t.regex(text, /"code": "wrong-error delete NotEmpty BadVersion"/)
-  const reworded = text.replaceAll(/"(why|cause)": "/g, '$&in other words, ')
-  await acceptsOnlyItsOwn(t, temporaryFile(t, 'baseline.json', reworded))
+const name = 'BROADCAST-41: a case'
+
+test('the lines of --real --json are a baseline', (t) => {
+  const line = (broken: object | null) => JSON.stringify({ matched: 1, name, broken, scenariosLeft: 0 })
+  const codes = [{ rule: 'BROADCAST-41', found: 'it ends' }, null].map(
+    (broken) =>
+      report([fails(name)], ['--baseline', temporaryFile(t, 'real.json', line(broken))], { suite: 'real' })
+        .code,
+  )
+  t.deepEqual(codes, [0, 1])
+})
+
+test('the report of a release that named no suite is a baseline of its own suite', (t) => {
+  const results = [{ name, outcome: 'broken', rule: 'BROADCAST-41', why: 'it is wrong', allowed: [] }]
+  const targets = {
+    server: { port: 1, addresses: [{}] },
+    ensemble: { port: 1, addresses: [{}, {}, {}] },
+    peer: { command: 'x', tickTime: 200 },
+    client: { command: 'x' },
+  }
+  for (const suite of ['server', 'ensemble', 'peer', 'client'] as const) {
+    const file = temporaryFile(t, 'old.json', JSON.stringify({ target: targets[suite], results }))
+    t.is(report([fails(name)], ['--baseline', file], { suite }).code, 0)
+  }
+})
+
+test('a case that was added after the edition of a baseline fails no run', (t) => {
+  const added = fails('CLIENT-66: a client starts although connections end during auth')
+  const codeOf = (edition: number, result = added) => {
+    const file = temporaryFile(t, 'baseline.txt', `client edition = ${edition}`)
+    return report([passes('CLIENT-10: other'), result], ['--baseline', file], { suite: 'client' }).code
+  }
+  t.deepEqual([codeOf(10), codeOf(11), codeOf(10, fails('CLIENT-66: an old case'))], [0, 1, 1])
 })

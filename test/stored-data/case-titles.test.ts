@@ -13,13 +13,13 @@ import { allClientCases } from '../../src/conform/client/cases/index.js'
 import { allPeerCases } from '../../src/conform/peer/cases/index.js'
 import { shippedScenarios } from '../../src/cli/conform-peer/conform-real.js'
 import type { Case } from '../../src/conform/suite/case.js'
-import { Baseline } from '../../src/conform/suite/report/baseline.js'
-import { parseEarlierRun } from '../../src/conform/suite/report/earlier-run.js'
 import { headingOf } from '../../src/conform/suite/scripted-cases.js'
-import { mayHarm, skipped } from '../../src/conform/suite/result.js'
+import { idOf, skipped } from '../../src/conform/suite/result.js'
+import { mayHarm } from '../../src/conform/suite/skip.js'
+import { loadBaseline } from '../../src/conform/suite/baseline/load-baseline.js'
 import { unusedWaivers } from '../../src/conform/suite/verdict.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { baseline, fails, isSkipped, passes, report } from '../conform/report/runs.js'
+import { fails, jsonBaseline, passes, report } from '../conform/report/runs.js'
 import { runConform } from '../conform/suite/run-conform.js'
 import { temporaryFile } from '../support/folders.js'
 
@@ -48,13 +48,12 @@ for (const release of ['fecbd58d', '5ab5cf12']) {
     )
   })
 
-  test(`a run without destructive cases has every case of a baseline of ${release}, and is no worse`, (t) => {
+  test(`a run without destructive cases is no worse than a baseline of ${release}`, (t) => {
     const results = cases.map((each) =>
       each.destructive === undefined ? passes(each.name) : skipped(each, mayHarm),
     )
     const { code, text } = report(results, ['--baseline', unpack(t, release, 'full-baseline.json')], server)
     t.is(code, 0, text)
-    t.notRegex(text, /not in this run/)
   })
 
   test(`the server's behaviours and skips are no worse than in a baseline of ${release}`, async (t) => {
@@ -85,35 +84,40 @@ for (const [release, hasCombinations] of [
   })
 
 interface JsonReport {
-  readonly results: readonly object[]
   readonly classes: readonly { readonly class: string; readonly verdict: string }[]
 }
 
 const failing = (each: Case) => ({ ...fails('TREE-49: a case'), case: each })
 
+const ids = { server: cases, peer: allPeerCases, client: allClientCases }
+
+test('no two cases of a suite share an id', (t) => {
+  for (const own of Object.values(ids)) t.is(new Set(own.map(({ name }) => idOf(name))).size, own.length)
+})
+
+test('each case of 0.5.0 keeps its id, and each later one is listed in a new edition', (t) => {
+  const stored = readFileSync(unpack(t, '0.5.0', 'all-cases.txt'), 'utf8')
+  const { entries } = loadBaseline(stored, () => [])
+  for (const [suite, own] of Object.entries(ids))
+    t.deepEqual(
+      new Set(entries.flatMap((each) => (each.suite === suite && each.kind === 'case' ? each.name : []))),
+      new Set(own.map(({ name }) => idOf(name))),
+      'list a new case in load-baseline.ts, and a renamed one in earlier-titles.ts',
+    )
+})
+
 for (const release of ['fecbd58d', '5ab5cf12', '18520874'])
-  test(`a baseline of ${release} excuses the cases that its release lacked, whichever it has selected`, (t) => {
-    const full = JSON.parse(readFileSync(unpack(t, release, 'full-baseline.json'), 'utf8')) as JsonReport
-    const namesWith = (standing: string, earlier: JsonReport['results']) => {
-      const run = parseEarlierRun(JSON.stringify({ ...full, results: earlier }))
-      const now = cases.map((each) => passes(each.name, { case: each, ...server }))
-      const results = new Baseline([run]).compare(now, new Map())
-      return results.filter((each) => each.baseline?.standing === standing).map((each) => each.case.name)
-    }
-    const allPassed = full.results.map((each) => ({ ...each, outcome: 'kept' }))
-    t.deepEqual(namesWith('new', allPassed), [], 'list new cases in editions.ts')
-    t.deepEqual(namesWith('added', allPassed.slice(0, 1)), namesWith('added', allPassed))
+  test(`a baseline of ${release} expects its own cases to pass, and no later ones`, (t) => {
+    const args = ['--baseline', unpack(t, release, 'full-baseline.json')]
+    const old = cases.find(({ name }) => name.includes('exists needs READ'))!
+    const added = cases.find(({ name }) => name.includes('a network that ends within a byte'))!
+    t.deepEqual(
+      [old, added].map((each) => report([failing(each)], args, server).code),
+      [1, 0],
+    )
   })
 
 const later = cases.find(({ name }) => name.endsWith('an empty name of an ensemble is accepted'))!
-
-test("a later case is not excused in a user's own file, or beside a newer baseline", (t) => {
-  const old = ['--baseline', unpack(t, '5ab5cf12', 'full-baseline.json')]
-  const newer = baseline(t, [passes('TREE-49: other')], server)
-  t.is(report([failing(later)], old, server).code, 0)
-  t.is(report([failing({ ...later, file: 'own.txt' })], old, server).code, 1)
-  t.is(report([failing(later)], [...newer, ...old], server).code, 1)
-})
 
 test("an excused failure doesn't make its class conformant", (t) => {
   const args = ['--baseline', unpack(t, '5ab5cf12', 'full-baseline.json'), '--json']
@@ -138,48 +142,12 @@ test.serial('a default run is no worse than a baseline of 18520874, though it sk
   t.is(code, 0, text)
 })
 
-test('a baseline that was taken with --destructive still needs that flag', (t) => {
-  const marked = cases.filter(({ destructive }) => destructive !== undefined)
-  const codes = (more: object) => {
-    const args = baseline(
-      t,
-      marked.map(({ name }) => passes(name)),
-      { ...server, ...more },
-    )
-    return new Set(
-      marked.map((each) => report([passes('TREE-49: other'), skipped(each, mayHarm)], args, server).code),
-    )
+test('the failure of a case stays expected under its new title', (t) => {
+  for (const [earlier, text] of [
+    ['TREE-70, TREE-72: exists needs no permission', 'exists needs READ'],
+    ['TREE-56: a missing znode is reported before a wrong version', 'for setData, a missing znode'],
+  ] as const) {
+    const { name } = cases.find((each) => each.name.includes(text))!
+    t.is(report([fails(name)], jsonBaseline(t, [fails(earlier)])).code, 0)
   }
-  t.deepEqual(codes({ behaviours: {} }), new Set([1]))
-  t.deepEqual(codes({}), new Set([0, 1]))
-})
-
-test('a client that failed before CLIENT-85 allowed its own clock may be skipped for it', (t) => {
-  const [name, client] = ['CLIENT-16: a case', { suite: 'client' }] as const
-  const now = [passes('CLIENT-10: other'), isSkipped(name, 'by its own clock (CLIENT-85)')]
-  t.deepEqual(
-    [fails(name), passes(name)].map((before) => report(now, baseline(t, [before], client), client).code),
-    [0, 1],
-  )
-})
-
-test('an earlier title selects its case, and its failure stays known', (t) => {
-  const earlier = 'TREE-70, TREE-72: exists needs no permission'
-  const [{ name } = { name: '' }] = conformArguments(['2181', '--only', earlier]).cases
-  t.regex(name, /exists needs READ/)
-  t.is(conformArguments(['2181', '--except', earlier]).cases.length, cases.length - 1)
-  t.is(report([fails(name)], baseline(t, [fails(earlier)])).code, 0)
-})
-
-test('a case that an earlier release skipped for create2 may fail against its baseline', (t) => {
-  const freed = cases.find(({ name }) => name.includes('a crash during writes loses no answered write'))!
-  const results = [
-    { ...server, name: freed.name, outcome: 'skipped', failure: undefined, choices: [] },
-  ] as const
-  const standingIn = (edition: number) =>
-    new Baseline([{ edition, choices: [], results }]).compare(
-      [{ ...failing(freed), ...server }],
-      new Map(),
-    )[0]!.baseline?.standing
-  t.deepEqual([6, 7].map(standingIn), ['added', 'new'])
 })

@@ -24,6 +24,8 @@ export interface Faults {
    * Undefined keeps it.
    */
   readonly alter?: (frame: Buffer, op: Operation | 'connect' | 'notification') => Buffer | void
+  /** Changes a request's frame in place. */
+  readonly alterRequest?: (frame: Buffer, op: Operation) => void
   /** Whether a frame, as `alter` gets it, is left out. */
   readonly drops?: (frame: Buffer, op: Operation | 'connect' | 'notification') => boolean
   /** After this many requests it sends nothing more to anybody, not even to handshakes. */
@@ -158,6 +160,7 @@ class Faulty implements FaultyServer {
           if (op !== undefined && !this.has(op)) return this.refuse(client, frame.readInt32BE(0))
           if (op !== undefined && this.faults.unreported?.includes(op) === true)
             return void (aside ??= this.openAside(client, hello)).write(framed(frame))
+          if (op !== undefined) this.faults.alterRequest?.(frame, op)
           if (op !== undefined) asked.push({ xid: frame.readInt32BE(0), op })
           behind.write(framed(frame))
         },

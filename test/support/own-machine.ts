@@ -13,12 +13,15 @@ export class OwnMachine implements ServerControl {
   private server: RunningServer | undefined
   port = 0
 
-  /** @param settings in addition to those of every test of the suite */
-  constructor(private readonly settings: Partial<ServerConfig> = {}) {}
+  /** @param settings in addition to those of every test of the suite @param syncTime how long an fsync takes, in milliseconds */
+  constructor(
+    private readonly settings: Partial<ServerConfig> = {},
+    private readonly syncTime = 2,
+  ) {}
 
   start = async (): Promise<void> => {
     const { disk, settings, port } = this
-    disk.syncBegins = () => void setTimeout(() => disk.finishSync(), 2)
+    disk.syncBegins = () => void setTimeout(() => disk.finishSync(), this.syncTime)
     const own = { dataDir: '/data', clientPort: port, maxClientCnxns: 0, preAllocSizeInKb: 64 }
     const config = { ...defaultConfig(), ...own, ...settings }
     const server = new Server({ ...outsideOf(config), disk }, { config, logger: silent })

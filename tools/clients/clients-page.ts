@@ -1,4 +1,5 @@
 /** Writes `docs/client-libraries.md`: what `zoospec conform client` finds in each library. */
+import { readFileSync } from 'node:fs'
 
 /** The part of a JSON report that the page shows. */
 export interface ClientReport {
@@ -82,7 +83,7 @@ ${table(['library', 'passed', 'failed', 'skipped'], counts)}
 
 ## Failures
 
-[Findings](findings.md#client-libraries) explains them, with links to known reports. \`npx zoospec explain RULE\` prints a rule.
+\`npx zoospec explain RULE\` prints a rule, and [the last section](#what-goes-wrong) explains each failure.
 
 ${table(['library', 'violated rules'], libraries.flatMap(failureRow))}
 
@@ -91,7 +92,10 @@ ${table(['library', 'violated rules'], libraries.flatMap(failureRow))}
 Some rules leave a choice to the library:
 
 ${table(['choice', 'libraries'], chosen)}
-`
+
+## What goes wrong
+
+${readFileSync('tools/clients/known-failures.md', 'utf8')}`
 }
 
 type Row = readonly (string | number)[]

@@ -11,7 +11,7 @@ export interface Library {
   readonly prepare: (folder: string) => Promise<string | undefined>
   readonly version: () => string
   readonly command: (folder: string) => string
-  /** The rules that it breaks, as docs/findings.md has them. */
+  /** The rules that it breaks, as known-failures.md explains them. */
   readonly broken: readonly string[]
   /** Rules that it breaks only when it loses a race. Only the night runs their cases, as a measurement. */
   readonly racy?: readonly string[]
@@ -99,6 +99,7 @@ export const libraries: readonly Library[] = [
     'CLIENT-35',
     'CLIENT-37',
     'CLIENT-43',
+    'CLIENT-66',
     'CLIENT-70',
     'CLIENT-73',
     'CLIENT-76',
@@ -113,7 +114,7 @@ export const libraries: readonly Library[] = [
       'CLIENT-73',
       'WATCHER-60',
     ]),
-    racy: ['CLIENT-16', 'CLIENT-21'],
+    racy: ['CLIENT-16', 'CLIENT-21', 'CLIENT-66'],
   },
   {
     name: 'go-zookeeper/zk',

@@ -13,6 +13,8 @@ import { printReport, reportFlags } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { requireShell, UsageError } from '../usage.js'
+import { repeatCases } from '../../conform/suite/merge-repeats.js'
+import { idOf } from '../../conform/suite/result.js'
 
 const needsLaunch = "conform client needs --launch 'COMMAND {servers}', which starts your client's adapter"
 
@@ -20,7 +22,7 @@ export const syntax = defineSyntax({
   usage: "conform client --launch 'COMMAND {servers}' [--only TEXT] [--minutes M] [--waive FILE] [--json]",
   about: `Tests a ZooKeeper client library. The suite acts as the server, and delays, drops, truncates and corrupts replies.
 It controls the library through an adapter, a small program that reads calls and prints results as lines of JSON (docs/testing-a-client.md).
-Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the adapter doesn't work, or no case ran.`,
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is worse than its --baseline; 2: the adapter doesn't work, or no case ran.`,
   flags: {
     launch: flag.required(
       flag.text(
@@ -67,13 +69,22 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const cases = selectByName(allClientCases, only)
   const random = { seed, milliseconds: 60_000 * minutes }
   const waivers = waiversOf(flags.waive)
-  const baseline = baselineOf(flags.baseline, ['client'])
+  const baseline = baselineOf(flags, { client: cases })
+  // A bug that shows everywhere is reported only by the cases about it, even if `--only` leaves those out.
+  const knownRules = allClientCases
+    .filter((each) => !cases.includes(each))
+    .filter(({ name }) =>
+      ['fail', 'flaky'].includes(
+        baseline?.expects({ suite: 'client', kind: 'case', name: idOf(name) }) ?? '',
+      ),
+    )
+    .flatMap(({ rules }) => rules)
   requireShell('conform client')
   let done = 0
   let programs = 0
   const count = (): string =>
     programs === 0
-      ? `${done} of ${cases.length} cases played`
+      ? `${done} of ${cases.length * flags.repeat} cases played`
       : `${programs} random programs of seed ${random.seed} played`
   const ended = (): void => {
     done++
@@ -84,7 +95,9 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const began = performance.now()
   try {
     const results = await withProgressLines(output, count, async () => {
-      const ofCases = await runClientSuite(cases, { ...options, warn })
+      const ofCases = await repeatCases(flags.repeat, () =>
+        runClientSuite(cases, { ...options, warn, knownRules }),
+      )
       if (random.milliseconds === 0) return ofCases
       const run = (all: number): void => {
         programs = all

@@ -21,6 +21,7 @@ import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { requireShell } from '../usage.js'
 import { syntax, type PeerFlags } from './conform-peer-syntax.js'
+import { repeatCases } from '../../conform/suite/merge-repeats.js'
 
 export { syntax }
 
@@ -54,7 +55,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const part = partOf(flags)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags.waive)
-  const validating = { suite: 'peer' as const, waivers, baseline: baselineOf(flags.baseline, ['peer']) }
+  const validating = { suite: 'peer' as const, waivers, baseline: baselineOf(flags, { peer: cases }) }
   const options = {
     command,
     tickTime,
@@ -72,7 +73,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     part === undefined
       ? [{ seed, schedules, skipped: (walk ?? 1) - 1 }]
       : ownOf(part.shard, groupsOf(seed, schedules))
-  const planned = cases.length + groups.reduce((sum, { schedules }) => sum + schedules, 0)
+  const planned = cases.length * flags.repeat + groups.reduce((sum, { schedules }) => sum + schedules, 0)
   const record = part && recordOf(part, flags, seed, planned, waivers)
   let done = 0
   const covered = new Set(earlier?.reached)
@@ -83,7 +84,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     progress(output, `${++done} of ${planned} cases and schedules`)
   }
   const began = performance.now()
-  const results = [...(await runPeerSuite(cases, { ...options, ended }))]
+  const results = [...(await repeatCases(flags.repeat, () => runPeerSuite(cases, { ...options, ended })))]
   for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, ended })))
   progress(output, '')
   if (part !== undefined && record !== undefined) {

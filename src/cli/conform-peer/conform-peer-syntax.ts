@@ -12,7 +12,7 @@ export const syntax = defineSyntax({
     "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
   about: `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
 With --real all members are your servers: the suite delays their packets and crashes them according to a scenario (a recorded sequence of messages and faults), then checks their data.
-Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the server can't be started, or no case ran.`,
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is worse than its --baseline; 2: the server can't be started, or no case ran.`,
   flags: {
     launch: flag.required(
       flag.text(
@@ -105,8 +105,10 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
         'shard',
         'report',
         'after',
+        'repeat',
       ],
     },
+    { flag: 'shard', excludes: ['update', 'repeat'] },
     { flag: 'keep', needs: 'scenario', message: '--keep needs --scenario FILE' },
     { flag: 'walk', excludes: ['walks', 'level', 'only', 'shard', 'report', 'after'] },
     { flag: 'walk', needs: 'seed', message: '--walk needs the --seed of its schedule' },

@@ -1,6 +1,6 @@
 /** `zoospec conform peer --real N`: runs counterexamples of the checker on an ensemble of the user's servers. */
 import { existsSync, readdirSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { readSpecEdition } from '../../base/io/read-rules.js'
 import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
@@ -10,7 +10,7 @@ import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { type Outcome, runScenario } from '../../conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
-import { currentEdition } from '../../conform/suite/report/editions.js'
+import { currentEdition } from '../../conform/suite/baseline/load-baseline.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf } from '../../conform/suite/report/report.js'
 import { failUnlessWritten } from '../arguments/output-files.js'
@@ -20,10 +20,11 @@ import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
-import { compared, validateRun, writeReportFiles } from '../conform/write-report.js'
+import { compared, validateOrRecord, writeReportFiles } from '../conform/write-report.js'
 import { type Output, progress } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 import type { PeerFlags } from './conform-peer-syntax.js'
+import { formatChanges } from '../../conform/suite/report/format-changes.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 
@@ -39,7 +40,11 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   if (keep !== undefined && existsSync(keep) && readdirSync(keep).length > 0)
     throw new UsageError(`--keep: ${keep} has files; expected an empty or a new directory`)
   const waivers = waiversOf(flags.waive)
-  const validating = { suite: 'real' as const, waivers, baseline: baselineOf(flags.baseline, ['real']) }
+  const validating = {
+    suite: 'real' as const,
+    waivers,
+    baseline: baselineOf(flags, { real: scenarios.map(({ file }) => ({ name: basename(file) })) }),
+  }
   const began = performance.now()
   const results: Result[] = []
   for (const each of scenarios) {
@@ -47,7 +52,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
     const taken = (count: number) => progress(output, `${count} of ${scenario.steps.length} steps`)
     const { outcome, result: own } = await runUntilBroken(each, tries, { launch, taken, keep })
     const result = compared({ ...validating, results: [own] })[0]!
-    results.push(result)
+    results.push({ ...own, suite: 'real' })
     progress(output, '')
     const { name } = result.case
     if (flags.json) {
@@ -70,16 +75,27 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
       )
   }
   const seconds = (performance.now() - began) / 1000
-  const report = validateRun({
-    subject: launch,
-    target: { command: launch },
-    results,
-    unselected: { classes: allPeerCases.map(() => 'Peer'), remedy: 'use conform peer without --real' },
-    seconds,
-    ...validating,
-  })
+  const report = validateOrRecord(
+    {
+      subject: launch,
+      target: { command: launch },
+      results,
+      unselected: {
+        classes: allPeerCases.map(() => 'Peer'),
+        remedy: 'use conform peer without --real',
+        isNarrowed: true,
+      },
+      seconds,
+      ...validating,
+    },
+    flags,
+    output,
+  )
   const isWritten = writeReportFiles(report, flags, output)
-  if (!flags.json) output.write(formatSummary(report, output.look, flags.details))
+  if (!flags.json)
+    output.write(
+      [...formatChanges(report, flags.details), formatSummary(report, output.look, flags.details)].join('\n'),
+    )
   return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 

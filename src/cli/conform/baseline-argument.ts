@@ -1,44 +1,95 @@
-/** Reads `--baseline FILE`: the JSON reports of earlier runs. */
-import { readFileSync } from 'node:fs'
+/** Reads the files of `--baseline`, and writes the one of `--update`. */
+import { existsSync, readFileSync } from 'node:fs'
 import { decodeText } from '../../base/text/decode-text.js'
-import { Baseline } from '../../conform/suite/report/baseline.js'
-import { type EarlierRun, parseEarlierRun, UnusableBaseline } from '../../conform/suite/report/earlier-run.js'
-import type { Suite } from '../../conform/suite/result.js'
+import { numbered } from '../../base/text/format-numbers.js'
+import {
+  type BaselineFile,
+  emptyFile,
+  type Entry,
+  formatBaselineFile,
+  keyOf,
+  UnusableBaseline,
+} from '../../conform/suite/baseline/baseline-file.js'
+import { Baseline, type ComparedRun } from '../../conform/suite/baseline/baseline.js'
+import { currentEdition, isJson, loadBaseline } from '../../conform/suite/baseline/load-baseline.js'
+import { suitesOf } from '../../conform/suite/report/problems.js'
+import { idOf, type Suite } from '../../conform/suite/result.js'
+import { checkWritable, writeOrReport } from '../arguments/output-files.js'
+import type { Output } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 
+/** The selected cases of each suite in a run. */
+export type Selection = Partial<Record<Suite, readonly { readonly name: string }[]>>
+
 /**
- * Undefined without the flag. Throws {@link UsageError} for a file that is no report of a complete run.
- * @param planned the suites of this run, which the files must have between them
- * @param variant the id of this run's variant, which each file must have too
+ * Undefined without `--baseline`. Throws {@link UsageError} for a file that is no baseline of these suites.
+ * @param variant the id of this run's variant, which the baseline must have too
  */
 export function baselineOf(
-  files: readonly string[],
-  planned: readonly Suite[],
+  { baseline: files, update }: { readonly baseline: readonly string[]; readonly update: boolean },
+  selection: Selection,
   variant?: string,
 ): Baseline | undefined {
+  if (update && files.length !== 1)
+    throw new UsageError('--update needs one --baseline FILE, which it writes')
   if (files.length === 0) return undefined
-  const runs = files.map(readRun)
-  const other = runs.findIndex((run) => run.variant !== variant)
-  if (other !== -1)
-    throw new UsageError(
-      `--baseline: ${files[other]!} comes from a run against ${formatSpec(runs[other]!.variant)}; expected one against ${formatSpec(variant)}`,
-    )
-  const found = new Set(runs.flatMap(({ results }) => results.map(({ suite }) => suite)))
-  const lacking = planned.filter((suite) => !found.has(suite))
-  if (lacking.length === 0) return new Baseline(runs)
-  throw new UsageError(
-    `--baseline: found results of ${[...found].join(', ')} in ${files.join(', ')}, but none of ${lacking.join(', ')}; expected the report of the same command`,
-  )
+  if (update && !existsSync(checkWritable(files[0]!, '--baseline'))) return new Baseline(emptyFile)
+  const all = files.map((file) => readBaseline(file, selection, update))
+  const entries = all.flatMap((each) => each.entries)
+  const find = (suite: string, kind: Entry['kind']) =>
+    entries.find((each) => each.suite === suite && each.kind === kind)?.value
+  for (const suite of Object.keys(selection)) {
+    if (find(suite, 'edition') === undefined && !update)
+      throw new UsageError(
+        `--baseline: ${files.join(', ')} has no results of the suite "${suite}"; add --update to record them`,
+      )
+    if (find(suite, 'edition') !== undefined && find(suite, 'variant') !== variant)
+      throw new UsageError(
+        `--baseline: ${files.join(', ')} comes from a run against ${formatSpec(find(suite, 'variant'))}; expected one against ${formatSpec(variant)}`,
+      )
+  }
+  return new Baseline({ ...all[0]!, entries })
 }
 
 const formatSpec = (variant: string | undefined): string =>
   variant === undefined ? 'the unchanged spec' : `the variant ${variant}`
 
-function readRun(file: string): EarlierRun {
+function readBaseline(file: string, selection: Selection, isUpdated: boolean): BaselineFile {
   try {
-    return parseEarlierRun(decodeText(readFileSync(file)))
+    if (!existsSync(file)) throw new UnusableBaseline("doesn't exist; add --update to record it")
+    const text = decodeText(readFileSync(file))
+    if (isUpdated && isJson(text))
+      throw new UnusableBaseline(
+        'is a JSON report, but --update writes text; name a new file, such as baseline.txt',
+      )
+    return loadBaseline(text, (suite) => (selection[suite] ?? []).map(({ name }) => idOf(name)))
   } catch (error) {
     const subject = error instanceof UnusableBaseline ? `${file} ` : ''
     throw new UsageError(`--baseline: ${subject}${(error as Error).message}`)
   }
+}
+
+/** Writes the baseline of a run, and says how the file has changed. Returns it, unless it could not be written. */
+export function updateBaseline(
+  file: string,
+  old: Baseline,
+  run: ComparedRun,
+  variant: string | undefined,
+  output: Output,
+): Baseline | undefined {
+  const header = suitesOf(run.results).flatMap((suite): Entry[] => [
+    { suite, kind: 'edition', name: '', value: `${currentEdition}` },
+    ...(variant === undefined ? [] : [{ suite, kind: 'variant' as const, name: '', value: variant }]),
+  ])
+  const updated = old.update(run, header)
+  if (!writeOrReport(file, formatBaselineFile(updated), output)) return undefined
+  const linesOf = ({ entries }: BaselineFile) =>
+    new Set(entries.map((each) => `${keyOf(each)} ${each.value}`))
+  const [before, after] = [linesOf(old.file), linesOf(updated)]
+  const countOnlyIn = (one: Set<string>, other: Set<string>) =>
+    [...one].filter((each) => !other.has(each)).length
+  output.aside.write(
+    `wrote ${file}: ${numbered(after.size, 'line')}, ${countOnlyIn(after, before)} added, ${countOnlyIn(before, after)} removed\n`,
+  )
+  return new Baseline(updated)
 }

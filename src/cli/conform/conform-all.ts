@@ -7,8 +7,8 @@ import { classOfCase } from '../../conform/suite/case-class.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import { severalAtOnce } from '../../conform/suite/scripted-cases.js'
-import type { Baseline } from '../../conform/suite/report/baseline.js'
-import type { Behaviours } from '../../conform/suite/report/behaviours.js'
+import type { Baseline } from '../../conform/suite/baseline/baseline.js'
+import type { Behaviours } from '../../conform/suite/target/behaviours.js'
 import type { SuiteOutage, UnselectedCases } from '../../conform/suite/report/report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
@@ -23,6 +23,7 @@ import { combinationsFor, type ConformArguments, selected } from './conform-argu
 import { describeUnselected } from './only-argument.js'
 import { failurePrinter, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
+import { repeatCases } from '../../conform/suite/merge-repeats.js'
 
 const ensembleSize = 3
 /** Suites mostly wait for timeouts and restarts. These numbers are for two cores. */
@@ -32,7 +33,7 @@ const spareTargets = { server: 1, ensemble: 2 }
 /** A group of cases with servers of its own. A suite may have several. */
 interface CaseGroup {
   readonly suite: Suite
-  readonly size: number
+  readonly cases: readonly { readonly name: string }[]
   /** Rejects with `Interrupted` if the signal ends it early. */
   readonly run: (ended: (result: Result) => void, baseline: Baseline | undefined) => Promise<Outcome>
 }
@@ -49,9 +50,12 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const signal = AbortSignal.any([unusable.signal, ...(options.signal === undefined ? [] : [options.signal])])
   const { planned, unselected } = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
   const suites = [...new Set(planned.map(({ suite }) => suite))]
-  const baseline = baselineOf(flags.baseline, suites)
+  const baseline = baselineOf(flags, Object.fromEntries(planned.map(({ suite, cases }) => [suite, cases])))
   const found = new Map<CaseGroup, readonly Result[]>(planned.map((group) => [group, []]))
-  const count = () => [...found].map(([{ suite, size }, own]) => `${suite} ${own.length}/${size}`).join(', ')
+  const count = () =>
+    [...found]
+      .map(([{ suite, cases }, own]) => `${suite} ${own.length}/${cases.length * flags.repeat}`)
+      .join(', ')
   const behaviours: Partial<Record<Suite, Behaviours>> = {}
   const outages: SuiteOutage[] = []
   let isPartial = false
@@ -131,27 +135,32 @@ function planSuites(
     const spares = Array.from({ length: spareTargets[suite] }, () => spare)
     return {
       suite,
-      size: own.length,
+      cases: own,
       run: (ended, baseline) => launch((main) => runOnTarget(main, { ended, suite, baseline }, spares)),
     }
   }
   const peerCases = allPeerCases.filter(isChosen)
   const runPeer: CaseGroup['run'] = async (ended) => ({
-    results: await runPeerSuite(peerCases, {
-      command,
-      tickTime: peer.flags['tick-time'].default!,
-      replyTimeout: 1000 * parsed.flags['reply-timeout'],
-      atOnce: Math.min(peer.flags['at-once'].default!, parsed.flags['at-once']),
-      ended: (result) => {
-        stopIfAborted()
-        ended(result)
-      },
-    }),
+    results: await repeatCases(parsed.flags.repeat, () =>
+      runPeerSuite(peerCases, {
+        command,
+        tickTime: peer.flags['tick-time'].default!,
+        replyTimeout: 1000 * parsed.flags['reply-timeout'],
+        atOnce: Math.min(peer.flags['at-once'].default!, parsed.flags['at-once']),
+        ended: (result) => {
+          stopIfAborted()
+          ended(result)
+        },
+      }),
+    ),
   })
   const runReal: CaseGroup['run'] = async (ended) => {
     const results: Result[] = []
     for (const each of scenarios.filter(isChosen)) {
-      const { result } = await runUntilBroken(each, 1, { launch: command, taken: stopIfAborted })
+      const { result } = await runUntilBroken(each, parsed.flags.repeat, {
+        launch: command,
+        taken: stopIfAborted,
+      })
       stopIfAborted()
       results.push(result)
       ended(result)
@@ -166,15 +175,15 @@ function planSuites(
   const all: readonly CaseGroup[] = [
     onServers('server', 1, [...ofServer, ...alone.filter(isChosen)]),
     onServers('ensemble', ensembleSize, [...ofEnsemble, ...inEnsemble.filter(isChosen)]),
-    { suite: 'peer', size: peerCases.length, run: runPeer },
-    { suite: 'real', size: scenarios.filter(isChosen).length, run: runReal },
+    { suite: 'peer', cases: peerCases, run: runPeer },
+    { suite: 'real', cases: scenarios.filter(isChosen), run: runReal },
   ]
   const omitted = [
     ...cases.filter((each) => !isChosen(each)).map((each) => classOfCase(each)),
     ...ofPeers.filter((each) => !isChosen(each)).map(() => 'Peer' as const),
   ]
   return {
-    planned: all.filter(({ size }) => size > 0),
+    planned: all.filter((group) => group.cases.length > 0),
     unselected: describeUnselected(omitted, parsed.flags),
   }
 }

@@ -4,7 +4,6 @@ import { decodeText } from '../../base/text/decode-text.js'
 import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
 import { passesConfig } from '../../conform/io/launched-target.js'
 import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
-import { nameIncludes, selectsCombinations } from '../../conform/suite/earlier-titles.js'
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
@@ -23,7 +22,8 @@ import { requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
 import { ensembleProvider } from '../../server/config/settings/server-settings.js'
-import { selectByName } from './only-argument.js'
+import { includesText, selectByName, selectsCombinations } from './only-argument.js'
+import { timingCases } from '../../conform/suite/oracle/early-answers.js'
 
 const execFlags = serverActions.map((action) => `exec-${action}` as const)
 const launchesItself = '--launch starts the server itself: omit HOST:PORT and --compare'
@@ -31,10 +31,10 @@ const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-r
 
 export const syntax = defineSyntax({
   usage:
-    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--repeat N] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--quick] [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE [--update]] [--repeat N] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. To test an ensemble, list the addresses of all its servers.
 The suite works below a znode of its own and deletes it at the end. Use a disposable server: a case can trigger a bug that stops it or damages its data.
-Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case does worse than in the report passed to --baseline; 2: the server can't be reached, or no case ran.`,
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is worse than its --baseline; 2: the server can't be reached, or no case ran.`,
   positional: { max: 1 },
   flags: {
     quick: flag.toggle(
@@ -89,15 +89,15 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       { max: 9999 },
     ),
     seed: flag.whole('N', 'with --minutes: use this random seed, to repeat an earlier run', { max: 1e9 }),
-    repeat: flag.whole(
-      'N',
-      'run the cases N times, so that a report saved for --baseline also includes intermittent failures',
-      { max: 100, default: 1 },
-    ),
     compare: flag.custom(
       'HOST:PORT',
       'run the cases on this second server too, and print only where the two servers differ',
       readAddresses,
+    ),
+    'fsync-delay': flag.whole(
+      'MS',
+      'state that each fsync of the server takes at least MS milliseconds, and test only that no write is visible sooner (docs/conform.md shows how to slow a disk)',
+      { min: 20, max: 2000 },
     ),
     'reply-timeout': flag.whole('S', 'seconds to wait for a reply', {
       max: 9999,
@@ -143,9 +143,9 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
     },
     { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
     { flag: 'quick', excludes: ['all', 'case', 'minutes'] },
-    { flag: 'repeat', excludes: ['all', 'compare', 'minutes'] },
+    { flag: 'repeat', excludes: ['compare', 'minutes'] },
     { flag: 'variant', excludes: ['all', 'compare'] },
-    { flag: 'compare', excludes: ['baseline', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
+    { flag: 'compare', excludes: ['baseline', 'update', 'waive', 'minutes', 'json', 'junit', 'tap', 'html'] },
     {
       flag: 'compare',
       excludes: execFlags,
@@ -165,6 +165,7 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or a case doe
       needs: 'exec-kill',
       message: '--exec-pause also needs --exec-kill and --exec-start',
     },
+    { flag: 'fsync-delay', excludes: ['quick', 'level', 'case', 'all', 'minutes'] },
     { flag: 'seed', needs: 'minutes' },
     { flag: 'launch', excludes: execFlags },
     { flag: 'compare', excludes: ['class', 'details'] },
@@ -260,7 +261,10 @@ function readFeatures(given: string): readonly Feature[] {
 function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cases' | 'unselected'> {
   const { case: file, quick, level } = flags
   const builtIn = readCases()
-  const all = file === undefined ? [...builtIn, ...combinationsFor(flags, servers)] : ownCases(file)
+  const delay = flags['fsync-delay']
+  const timed = delay === undefined ? undefined : timingCases(delay)
+  const all =
+    file !== undefined ? ownCases(file) : (timed ?? [...builtIn, ...combinationsFor(flags, servers)])
   const cases = selected(
     all.filter((each) => (!quick || isQuick(each)) && (level === undefined || isCore(each))),
     flags,
@@ -299,7 +303,7 @@ export function selected<Each extends CaseHeading>(
 
 /** A rule's id has to match completely, other text only a part of the name. */
 function isNamed({ name, rules }: CaseHeading, text: string): boolean {
-  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : nameIncludes(name, text)
+  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : includesText(name, text)
 }
 
 function ownCases(file: string): readonly Case[] {

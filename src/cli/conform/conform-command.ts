@@ -5,7 +5,7 @@ import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { classOfCase } from '../../conform/suite/case-class.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
 import { leftOutByQuick } from '../../conform/suite/quick-cases.js'
-import type { Baseline } from '../../conform/suite/report/baseline.js'
+import type { Baseline } from '../../conform/suite/baseline/baseline.js'
 import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
@@ -50,8 +50,11 @@ export async function conformWith(
     // The other suites take long to load.
     if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
     if (flags.compare !== undefined) return await compare(withCases(parsed), flags.compare, output)
-    const baseline = baselineOf(flags.baseline, [suiteOf(parsed)], parsed.options.variantSpec?.variant.id)
-    const test = (target: ConformArguments) => report(target, baseline, output)
+    const loadBaseline = ({ cases }: ConformArguments) =>
+      baselineOf(flags, { [suiteOf(parsed)]: cases }, parsed.options.variantSpec?.variant.id)
+    // A mistake in the file is reported before any server is contacted. The cases are not known yet.
+    loadBaseline(parsed)
+    const test = (target: ConformArguments) => report(target, loadBaseline(target), output)
     return await (launch === undefined
       ? withServer(parsed, test)
       : withLaunched(withCases(parsed), launch, output, test))

@@ -5,10 +5,10 @@ import { StartupExitError, UnusableTarget } from '../../conform/io/unusable-targ
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/oracle/clauses.js'
-import { isCrash } from '../../conform/suite/oracle/deviation.js'
+import { isCrash, wayOf } from '../../conform/suite/oracle/deviation.js'
 import { findUnblamedOutages } from '../../conform/suite/outage-results.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
-import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
+import type { Behaviours } from '../../conform/suite/target/behaviours.js'
 import { findingsOf, type Result } from '../../conform/suite/result.js'
 import { type Part, runInParts } from '../../conform/suite/run-in-parts.js'
 import { runSuite } from '../../conform/suite/run-suite.js'
@@ -110,49 +110,53 @@ export async function runOnTarget(
     // Ctrl-C ends the servers too.
     if (parsed.options.signal?.aborted !== true) outages.push(outage)
   }
-  const options = { ...parsed.options, onOutage }
+  const measured = { behaviours: {}, notificationDelay: 0 }
+  const options = { ...parsed.options, onOutage, measured }
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results: [] }
   /** The results of `--minutes`. */
   const further: Result[] = []
   try {
     const { baseline, suite = 'server' } = validating
     // A run that may become a baseline repeats the races, so that it has the failures which a later run meets by chance.
-    const isRecording = baseline === undefined && (parsed.flags.quick || parsed.flags.repeat > 1)
+    const isRecording =
+      parsed.flags.update || (baseline === undefined && (parsed.flags.quick || parsed.flags.repeat > 1))
     const raceRounds = isRecording ? 10 : 1
-    const runPart = ({ cases: own, untried = [], isFatal }: Part) => {
+    const runPart = ({ cases: own, untried = [], isOneAtATime }: Part) => {
       const without = [...(options.without ?? []), ...untried]
       return runSuite(
         addresses,
         own,
-        { ...options, without, raceRounds, ...(isFatal && { atOnce: 1 }), ended },
+        { ...options, without, raceRounds, ...(isOneAtATime && { atOnce: 1 }), ended },
         spares,
       )
     }
     const parts = baseline?.planParts(cases, suite) ?? [{ cases }]
-    const { target, faults, results, hasProbed, repeats } = await runInParts(
-      cases,
-      parts,
-      parsed.flags.repeat,
-      runPart,
-    )
+    const { target, faults, results, repeats } = await runInParts(cases, parts, parsed.flags.repeat, runPart)
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     known = {
-      target: { minSessionTimeout, maxSessionTimeout, missing: [...target.missing], hasProbed },
-      behaviours: behavioursOf(target),
+      target: { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] },
+      behaviours: measured.behaviours,
       outages,
       results: [...faults, ...results],
       repeats: parsed.flags.repeat > 1 ? repeats : undefined,
     }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
-    const failures = known.results.filter(({ outcome }) => outcome === 'broken')
+    const failures = known.results.filter(({ outcome }) => outcome === 'failed')
+    // A random program has no line in a baseline. The search continues past what an expected failure of this run has shown.
+    const expected = compared({ ...validating, waivers, isOfEssential, results: failures })
+      .flatMap(findingsOf)
+      .flatMap((each) =>
+        each.baseline?.standing === 'known' || parsed.flags.update ? wayOf(each.deviation!) : [],
+      )
     const isKnown = (program: Result) => {
-      const result = compared({ ...validating, waivers, isOfEssential, results: [...failures, program] }).at(
-        -1,
-      )!
-      return (
-        findingsOf(result).every(({ isOutsideClass }) => isOutsideClass) ||
-        result.baseline?.standing === 'known' ||
-        waiverOf(result, waivers, violatedRules(result)) !== undefined
+      const result = compared({ suite, waivers, isOfEssential, results: [...failures, program] }).at(-1)!
+      return findingsOf(result).every(
+        (each) =>
+          each.isOutsideClass === true ||
+          [each.deviation!, ...(each.deviation!.symptoms ?? [])].some((found) =>
+            expected.includes(wayOf(found)),
+          ) ||
+          waiverOf(each, waivers, violatedRules(each)) !== undefined,
       )
     }
     const hasCombinations = cases.some(({ combination }) => combination !== undefined)
@@ -175,6 +179,7 @@ export async function runOnTarget(
         milliseconds,
         ended: (result) => {
           if (options.signal?.aborted === true) return
+          if (baseline !== undefined && result.deviation !== undefined && isKnown(result)) return
           further.push(result)
           ended(result)
         },
@@ -194,7 +199,7 @@ export async function runOnTarget(
   }
 }
 
-/** Prints failed cases to the standard error output as they occur, one line for each cause. With `--json` it prints nothing. */
+/** Prints failed cases to the standard error output as they occur, one line for each cause. With `--json` or `--update` it prints nothing. */
 export function failurePrinter(
   output: Output,
   flags: ReportFlags & { readonly class?: string | undefined },
@@ -202,7 +207,7 @@ export function failurePrinter(
 ): (result: Result) => void {
   const printed = new Set<string>()
   return (ended) => {
-    if (flags.json || ended.deviation === undefined) return
+    if (flags.json || flags.update || ended.deviation === undefined) return
     const result = compared({ ...run, isOfEssential: flags.class !== undefined, results: [ended] })[0]!
     const { case: of, deviation } = result
     if (

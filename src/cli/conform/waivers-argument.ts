@@ -6,6 +6,7 @@ import { decodeText, hasInvalidBytes, invalidBytes } from '../../base/text/decod
 import { suites, titleOf } from '../../conform/suite/result.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
 import { UsageError } from '../usage.js'
+import { findCurrentName, findCurrentTitles } from '../../conform/suite/baseline/earlier-titles.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
 export function waiversOf(files: string | readonly string[] = []): Waivers {
@@ -38,7 +39,7 @@ function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
     if (line.trim() === '' || line.startsWith('#')) return []
     if (hasInvalidBytes(line)) throw new UsageError(`${file}:${at + 1}: ${invalidBytes}`)
     const [, other] = /^include\s+(.+)$/.exec(line) ?? []
-    if (other === undefined) return [parseWaiver(line.replaceAll(/\s/g, ' '), `${file}:${at + 1}`)]
+    if (other === undefined) return parseWaiver(line.replaceAll(/\s/g, ' '), `${file}:${at + 1}`)
     return readWaivers(isAbsolute(other) ? other : join(dirname(file), other), read)
   })
 }
@@ -46,7 +47,8 @@ function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
 /** `RULE [in [SUITE] ["title"]] [as "code"]: reason` */
 const waiverLine = /^([A-Z]+-\d+)(?: in(?= )(?! as )(?: (\w+))?(?: "(.+?)")?)?( as ".+?")?: (.+)$/
 
-function parseWaiver(line: string, where: string): Waiver {
+/** There are several if the line has the earlier title of a case that was split. */
+function parseWaiver(line: string, where: string): readonly Waiver[] {
   const [, rule, suite, name, code = '', why] = waiverLine.exec(line) ?? []
   const refuse = (problem: string) => new UsageError(`${where}: ${problem}`)
   if (rule === undefined || why === undefined)
@@ -59,8 +61,14 @@ function parseWaiver(line: string, where: string): Waiver {
   // Otherwise the title would swallow a misspelt code, and the waiver would never apply.
   if (name !== undefined && /^[^"]*" \w+ "[^"]*$/.test(name))
     throw refuse(`expected as "its code" or a colon after the title, found "${line}"`)
-  const place = (suite === undefined ? '' : ` ${suite}`) + (name === undefined ? '' : ` "${titleOf(name)}"`)
-  return [`${rule}${place && ` in${place}`}${code}`, why]
+  const titles =
+    name === undefined
+      ? [undefined]
+      : findCurrentTitles(titleOf(findCurrentName(`${rule}: ${titleOf(name)}`)))
+  return titles.map((title) => {
+    const place = (suite === undefined ? '' : ` ${suite}`) + (title === undefined ? '' : ` "${title}"`)
+    return [`${rule}${place && ` in${place}`}${code}`, why]
+  })
 }
 
 function readText(file: string): string {

@@ -1,14 +1,12 @@
 /** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
 import { hidesEssential, markOtherClasses } from '../../conform/suite/essential-run.js'
-import type { Baseline } from '../../conform/suite/report/baseline.js'
+import type { Baseline, ComparedRun } from '../../conform/suite/baseline/baseline.js'
 import { findStatuses } from '../../conform/suite/report/case-counts.js'
-import { findHiddenRules } from '../../conform/suite/report/changes.js'
 import { scoreClasses } from '../../conform/suite/report/class-scores.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
 import { adviseNextRun } from '../../conform/suite/report/lost-server.js'
-import { findMissingFeatures } from '../../conform/suite/report/missing-features.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
 import { countPairs } from '../../conform/suite/report/pair-coverage.js'
@@ -23,6 +21,7 @@ import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
 import { readFindings } from './waivers-argument.js'
+import { updateBaseline } from './baseline-argument.js'
 
 /** Flags of all commands that print a report. */
 export const reportFlags = {
@@ -35,8 +34,13 @@ export const reportFlags = {
   },
   baseline: flag.repeated(
     'FILE',
-    'compare with FILE, the --json report of an earlier run, and fail only for regressions. Repeat the flag to accept the failures of several runs',
+    'fail only if a case does not pass that FILE expects to pass, the server crashes where FILE does not expect it, or a behaviour has changed. Repeat the flag to accept the failures of several files',
   ),
+  update: flag.toggle('write the results of this run to the file of --baseline, and keep its comments'),
+  repeat: flag.whole('N', 'run the cases N times, to find those that fail only at times', {
+    max: 100,
+    default: 1,
+  }),
   details: flag.toggle(
     'show every problem in full, including those that --waive or --baseline accepts, and list what was not tested',
   ),
@@ -69,46 +73,45 @@ export interface Run extends Pick<
   /** The suite of all results; undefined if each names its own. */
   readonly suite?: Suite
   readonly baseline?: Baseline | undefined
-  /** Whether the user asks if the server is Essential. It isn't without its features, and other classes don't count. */
+  /** Whether the user asks if the server is Essential. Other classes then don't count. */
   readonly isOfEssential?: boolean
 }
 
-/** `--without` and a baseline each accept a missing feature. */
-function findRequiredFeatures({ isOfEssential, baseline, without = [], results }: Run): readonly string[] {
-  if (isOfEssential !== true || baseline !== undefined) return []
-  return findMissingFeatures(results)
-    .map(({ feature }) => feature)
-    .filter((each) => !without.includes(each))
+type RunResults = Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline' | 'isOfEssential'>
+
+/** The results with their suite, their class and their waivers. */
+function classify({ suite, results, waivers, isOfEssential }: RunResults): readonly Result[] {
+  const inSuite = suite === undefined ? results : results.map((each) => ({ ...each, suite }))
+  return shareWaivers(isOfEssential === true ? inSuite.map(markOtherClasses) : inSuite, waivers)
 }
 
 /** The results with their suite, and their standing against the baseline. */
-export function compared(
-  run: Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline' | 'isOfEssential'>,
-): readonly Result[] {
-  const { suite, baseline, waivers, isOfEssential = false } = run
-  const inSuite = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
-  const results = shareWaivers(isOfEssential ? inSuite.map(markOtherClasses) : inSuite, waivers)
-  return (baseline?.compare(results, waivers, isOfEssential) ?? results).map((each) =>
+export function compared(run: RunResults): readonly Result[] {
+  const { baseline, waivers } = run
+  const results = classify(run)
+  return (baseline?.compare({ results, waivers }).results.slice(0, results.length) ?? results).map((each) =>
     withGravestFirst(each, waivers),
   )
 }
 
+const prepareComparison = (run: Run): ComparedRun => ({
+  ...run,
+  results: classify(run),
+  isComplete: run.isPartial !== true && run.unselected?.isNarrowed !== true,
+})
+
 export function validateRun(run: Run): Report {
   const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
-  const cases = compared(run)
-  const gone = baseline?.findGone(cases) ?? []
-  const results = [
-    ...cases,
-    ...(baseline?.compareBehaviours(behaviours ?? {}, waivers, gone.length > 0) ?? []),
-  ]
+  const comparison = baseline?.compare(prepareComparison(run))
+  const results = (comparison?.results ?? classify(run)).map((each) => withGravestFirst(each, waivers))
+  const cases = results.slice(0, run.results.length)
   const isIncomplete =
     isPartial ||
     (variant !== undefined && isUnexercised(variant)) ||
     cases.flatMap(findingsOf).some((each) => hidesEssential(each, waivers))
-  const requiredFeatures = findRequiredFeatures(run)
-  let verdict: Report['verdict'] =
-    requiredFeatures.length > 0 ? 'not conformant' : verdictOf(results, waivers)
-  if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
+  let verdict: Report['verdict'] = verdictOf(results, waivers)
+  if (verdict !== 'not conformant' && results.flatMap(findingsOf).some(isWorse))
+    verdict = 'worse than the baseline'
   // The cases that were not run might have failed.
   else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
   const report: Report = {
@@ -117,7 +120,6 @@ export function validateRun(run: Run): Report {
     unselected: run.unselected,
     leftOut: run.leftOut,
     without: run.without,
-    requiredFeatures,
     target,
     variant,
     behaviours,
@@ -130,11 +132,22 @@ export function validateRun(run: Run): Report {
     notTested: findNotTested(cases),
     pairs: countPairs(cases),
     repeats: run.repeats,
-    ...(baseline && { absent: baseline.countAbsent(results), gone, intermittent: baseline.intermittent }),
+    ...(comparison && { fixed: comparison.fixed }),
     ...(results.some(({ deviation }) => deviation) && { findings: readFindings() }),
   }
   const counted = { ...report, statuses: findStatuses(report) }
-  return { ...counted, classes: scoreClasses(counted), ...(baseline && { hidden: findHiddenRules(counted) }) }
+  return { ...counted, classes: scoreClasses(counted) }
+}
+
+/** With `--update`, writes the baseline first, and compares the run with that. A run that ended early records nothing. */
+export function validateOrRecord(run: Run, flags: ReportFlags, output: Output): Report {
+  if (!flags.update) return validateRun(run)
+  const [file] = flags.baseline as [string]
+  const hasResults = run.isPartial !== true && run.results.some(({ outcome }) => outcome !== 'skipped')
+  if (!hasResults) output.aside.write(`${file} is not written, because the run is incomplete\n`)
+  const baseline =
+    hasResults && updateBaseline(file, run.baseline!, prepareComparison(run), run.variant?.id, output)
+  return baseline ? validateRun({ ...run, baseline }) : { ...validateRun(run), verdict: 'incomplete' }
 }
 
 /** @returns whether all were written */
@@ -152,7 +165,7 @@ export function writeReportFiles(report: Report, flags: ReportFlags, output: Out
 
 /** @returns the exit code */
 export function printReport(run: Run, flags: ReportFlags, output: Output): number {
-  const report = validateRun(run)
+  const report = validateOrRecord(run, flags, output)
   const isWritten = writeReportFiles(report, flags, output)
   if (flags.json) output.write(jsonReport(withholdDetails(report)))
   else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))

@@ -8,6 +8,7 @@ import { fireWatches } from './fire-watches.js'
 import { findFatal, validate, type Verdict } from './oracle/validate-run.js'
 import { sessionTimeout } from './server-values.js'
 import { clipped, shortened } from './transcript.js'
+import { unsuitable } from '../suite/skip.js'
 
 export interface Outcome {
   /** The result without the oracle's findings. The caller adds those, because which of them count depends on the other cases. */
@@ -23,7 +24,7 @@ const maxStall = 1000
 const silence = (2 / 3) * sessionTimeout
 const tries = 3
 
-export const suiteStalled = 'the suite itself stalled; run it on a less busy machine'
+export const suiteStalled = unsuitable('the suite itself stalled; run it on a less busy machine')
 
 /** A case in which the suite has stalled is run again. If it stalls each time, it has no verdict. */
 export async function runClientCase(each: ClientCase, options: ClientStageOptions): Promise<Outcome> {
@@ -37,10 +38,10 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
     })
     const { result, verdict, strayLine } = outcome
     // The oracle's findings don't depend on timing, so they count despite a stall.
-    if (result.outcome === 'broken' ? verdict === undefined : verdict?.findings.length) return outcome
+    if (result.outcome === 'failed' ? verdict === undefined : verdict?.findings.length) return outcome
     // A pass tolerates a longer stall, unless the client disconnected: calls and events lost with the connection can hide a
     // mistake.
-    if (stall < (result.outcome === 'kept' && !hasLeft ? silence : maxStall)) return outcome
+    if (stall < (result.outcome === 'passed' && !hasLeft ? silence : maxStall)) return outcome
     if (tried < tries) continue
     return result.outcome === 'skipped' ? outcome : { result: skipped(result.case, suiteStalled), strayLine }
   }

@@ -9,6 +9,8 @@ import { type Outcome, runClientCase, suiteStalled } from './run-client-case.js'
 export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {
   /** Called once if the adapter prints lines that the suite ignores. */
   readonly warn?: (text: string) => void
+  /** The rules of cases that are known to fail, and that this run leaves out. */
+  readonly knownRules?: readonly string[]
 }
 
 /** Results in the order of the cases. Throws {@link AdapterFault} if the adapter doesn't answer its first call. */
@@ -27,7 +29,8 @@ export async function runClientSuite(
   if (stray !== undefined) options.warn?.(`ignored: ${stray}\n${expectedLines}`)
   const keepsWatches = all.some(({ verdict }) => verdict?.sendsSetWatches)
   // Two passes: the first finds the rules that their own cases report, and the second suppresses those in other cases.
-  const reported = reportedRules(all.map((each) => withFindings(each, () => true, keepsWatches)))
+  const found = reportedRules(all.map((each) => withFindings(each, () => true, keepsWatches)))
+  const reported = new Set([...found, ...(options.knownRules ?? [])])
   return all.map((each) => withFindings(each, (rule) => reported.has(rule), keepsWatches))
 }
 
@@ -50,7 +53,10 @@ export function withFindings(
   if (verdict === undefined) return result
   // A random program (it has no rules) hits a reported bug only by timing, so it is skipped instead of failed.
   if (result.case.rules.length === 0 && result.deviation && isReported(result.deviation.rule))
-    return skipped(result.case, `a violation of ${result.deviation.rule} has ended it, which a case reports`)
+    return skipped(result.case, {
+      kind: 'setup',
+      text: `a violation of ${result.deviation.rule} has ended it, which a case reports`,
+    })
   const { findings, dropped } = verdict
   const all = dropped && keepsWatches ? [...findings, dropped] : findings
   const own = all.find(({ rule }) => result.case.rules.includes(rule))
@@ -58,7 +64,7 @@ export function withFindings(
   const chosen =
     dropped && !keepsWatches ? [{ rule: 'CLIENT-82', text: 'watches end with the connection' }] : []
   const choices = [...(result.choices ?? []), ...chosen]
-  return { ...result, choices, ...(deviation && { outcome: 'broken', deviation }) }
+  return { ...result, choices, ...(deviation && { outcome: 'failed', deviation }) }
 }
 
 /** A smoke test without faults. A failure is blamed on the adapter, unless the oracle finds a bug in the client. */
@@ -66,8 +72,8 @@ async function rehearse(options: ClientStageOptions): Promise<void> {
   const run: ClientCase['run'] = async (stage) => stage.start(await stage.proxy())
   const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', run }
   const { result, verdict, strayLine } = await runClientCase(rehearsal, options)
-  const isValidated = result.outcome === 'broken' && verdict === undefined
-  if (result.outcome === 'kept' || isValidated || result.why === suiteStalled) return
+  const isValidated = result.outcome === 'failed' && verdict === undefined
+  if (result.outcome === 'passed' || isValidated || result.skip === suiteStalled) return
   if (strayLine !== undefined) throw new AdapterFault(`${strayLine}\n${expectedLines}`)
   const lines = result.transcript.map((line) => `\n  ${line}`).join('')
   throw new AdapterFault(

@@ -41,6 +41,7 @@ export interface CaseClientsOptions extends OwnRequests {
   /** Time limit for answers, in milliseconds. */
   readonly replyTimeout: number
   readonly pace: Pace
+  readonly minSessionTimeout: number
   /** All session ids that the target has used since its data began. */
   readonly sessionIds: SessionIds
 }
@@ -189,7 +190,7 @@ export class CaseClients {
       protocolVersion: 0,
       // `seen` is an offset from the newest zxid. With 0, the client sends the last zxid that it has really seen.
       lastZxidSeen: wanted.seen === 0n ? this.seenBy(asked?.id) : this.spec.zxid + wanted.seen,
-      timeOut: wanted.timeOut,
+      timeOut: chooseTimeout(wanted.timeOut, this.options.minSessionTimeout),
       sessionId,
       passwd: wanted.wrongPassword ? deriveWrongPassword(passwd, this.wrongPasswords++) : passwd,
       readOnly: false,
@@ -314,6 +315,13 @@ export class CaseClients {
 /** Whether a client has lost its connection, and so has been silent against its will for its whole timeout. */
 const mayHaveExpired = ({ isIgnored, isSilent, silence, client }: CaseClient): boolean =>
   isIgnored && !isSilent && silence >= client.response!.timeOut
+
+/** No client can keep a shorter session alive reliably. In milliseconds. */
+const minUsableTimeout = 200
+
+/** Cases ask for 1 ms to get the shortest session. A server without a usable minimum would grant that, so it is asked for 2 seconds. */
+const chooseTimeout = (wanted: number, min: number): number =>
+  Math.max(wanted, min) < minUsableTimeout ? 2000 : wanted
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 

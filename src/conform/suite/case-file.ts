@@ -33,6 +33,7 @@
  * - `keep exists /x | getData /x` opens a session for each request, and sends only that request for longer than the session's timeout. The
  *   sessions must survive. Znodes that these requests write are undefined afterwards.
  * - `kinds: create2 | multi create` below the heading repeats the case for each kind, which replaces `KIND` in the heading and the commands.
+ * - `ignoring details` below the heading accepts wrong details, such as a Stat's field or the error of a refusal, which other cases test.
  * - `destructive` or `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
 import { hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
@@ -55,6 +56,7 @@ interface Draft {
   readonly rules: readonly string[]
   source: string | undefined
   destructive: string | undefined
+  ignoresDetails?: true
   readonly steps: { commands: Step['commands'][number][]; text: string[]; readonly line: number }[]
 }
 
@@ -104,6 +106,7 @@ export function parseCases(text: string, file: string, before?: string): readonl
     const draft = drafts.at(-1) ?? fail('a command before the first heading')
     if (line.startsWith('kinds: ')) fail('"kinds:" must directly follow a heading that contains KIND')
     if (line.startsWith('source: ')) draft.source = line.slice('source: '.length)
+    else if (line === 'ignoring details') draft.ignoresDetails = true
     else if (/^destructive(: |$)/.test(line)) draft.destructive = line.slice('destructive: '.length)
     else if (/^\s/.test(line)) {
       const step = draft.steps.at(-1)

@@ -33,6 +33,7 @@ import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { WriteGuard } from './write-guard.js'
 import { Details } from './oracle/details.js'
 import type { VariantSpec } from './oracle/variant-spec.js'
+import { type Skip, unsuitable } from './skip.js'
 
 /** The suite's own connections and znodes on a target. */
 export interface SuiteParts {
@@ -114,7 +115,7 @@ export class CaseRound {
   }
 
   /** Why a request was not sent, if it could have changed a foreign znode. */
-  get refusal(): string | undefined {
+  get refusal(): Skip | undefined {
     return this.guard?.refusal
   }
 
@@ -162,16 +163,18 @@ export class CaseRound {
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes
     // A case that waits runs beside others, whose writes hide at random that a failed write has no zxid.
-    const judged = details.found.filter((one) => !(waits(of) && reusesZxid(one.deviation, 'error')))
+    const judged = details.found.filter(
+      (one) => of.ignoresDetails !== true && !(waits(of) && reusesZxid(one.deviation, 'error')),
+    )
     const all = [...judged, ...(found ? [{ deviation: found, lines: transcript.length }] : [])]
-    if (all.length === 0) return { result: { ...common, outcome: 'kept' } }
+    if (all.length === 0) return { result: { ...common, outcome: 'passed' } }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
-      return { result: { ...common, outcome: 'skipped', why }, isDoubtful: isDoubtful(outcome) }
+      return { result: { ...skipped(of, unsuitable(why)), ...common }, isDoubtful: isDoubtful(outcome) }
     }
     const failures = all.map((one): Result => ({
       ...common,
-      outcome: 'broken',
+      outcome: 'failed',
       deviation: {
         ...withoutRoot(one.deviation, root),
         ...(isOfLaterCheck(one.deviation, spec.refused, clients.all) && { isOfLaterCheck: true }),
@@ -239,6 +242,8 @@ export class CaseRound {
         return servers.all.find((server) => this.numberOf(server) === found)
       },
       turn,
+      measured: target.measured,
+      minSessionTimeout: target.settings.minSessionTimeout,
       share: (work) => batch?.share(work) ?? work(),
       causeSnapshots: async () => {
         await servers.areCommitting()

@@ -3,7 +3,7 @@ import { equalBytes } from '../../base/collections/copy-bytes.js'
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
-import { type Role, type ServerAction, serverActions } from './target/target.js'
+import { type Feature, type Role, type ServerAction, serverActions } from './target/target.js'
 import type { Exchange } from './bytes/exchange.js'
 import type { Combination } from './combinations/dimensions.js'
 import type { Crashes } from './crashes/crashes.js'
@@ -34,10 +34,19 @@ export type CaseCommand =
   /** Gives the servers, which are down, a last log without a transaction. */
   | { readonly type: 'beginningLog'; readonly hasHeader: boolean }
   | ServerCommand
+  | TimingCommand
 
 export type RequestCommand = Extract<Command, { type: 'request' }> & {
   /** Its data is padded until its frame is so many bytes shorter than the target's limit. */
   readonly belowLimit?: number
+}
+
+/** Sends writes to a server whose fsyncs take `delay` milliseconds, and measures when the `witness` shows them. */
+export interface TimingCommand {
+  readonly type: 'timing'
+  readonly op: 'create' | 'setData' | 'delete' | 'multi'
+  readonly witness: 'reply' | 'notification' | 'read'
+  readonly delay: number
 }
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */
@@ -108,10 +117,14 @@ interface CaseBase {
   readonly file: string
   /** Empty in a case of bytes, crashes, replication or files. */
   readonly steps: readonly Step[]
-  /** A generator wrote its steps. It may fail in each way that a baseline knows from any case. */
+  /** A generator wrote its steps. */
   readonly isGenerated?: boolean
+  /** @internal Only a failure that ends the case counts. So it guards one guarantee even on a server whose wrong details fail all others. */
+  readonly ignoresDetails?: true
   /** @internal The values that the steps were generated from. */
   readonly combination?: Combination
+  /** @internal The feature that a probe tries. */
+  readonly feature?: Feature
 }
 
 /** False for a user's own case. */

@@ -5,22 +5,13 @@ import { type Case, serverActionsOf, serversOf } from './case.js'
 import { CaseRound, isDoubtful, type Round, type RoundResult, type SuiteParts } from './case-round.js'
 import { Barrier } from './combinations/barrier.js'
 import { findSkipReason } from './target/skip-reason.js'
-import { notReached } from './oracle/deviation.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { defaultMaxBuffer } from '../../core/wire/index.js'
 import { fitCase } from './fit-case.js'
 import { acceptsPing, FrameLimit } from './target/frame-limit.js'
 import { hasLocalSessions } from './target/probe.js'
 import { cannotStart, causedOutage, metOutage } from './outage-results.js'
-import {
-  exceedsLimit,
-  findingsOf,
-  interrupted,
-  joinFindings,
-  ranToEnd,
-  type Result,
-  skipped,
-} from './result.js'
+import { findingsOf, joinFindings, ranToEnd, type Result, skipped } from './result.js'
 import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
 import { linesFor, setsInterval } from './target/case-settings.js'
@@ -28,6 +19,7 @@ import type { Feature, Target } from './target/target.js'
 import type { Turn } from './target/turns.js'
 import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
+import { interrupted, notReached, type Skip, unsuitable } from './skip.js'
 
 /** The result of a case, and whether the suite could clean up and write after it. */
 interface Attempt extends RoundResult {
@@ -63,7 +55,7 @@ export class CasesOnTarget {
     const { outages } = this.parts
     const reason = this.findReasonToSkip(each)
     if (reason !== undefined) return skipped(each, reason)
-    const isFine = ({ result, isClean }: Attempt) => result.outcome !== 'broken' && isClean
+    const isFine = ({ result, isClean }: Attempt) => result.outcome !== 'failed' && isClean
     const isExclusive = needsTargetAlone(each, this.options)
     const work = (turn?: Turn) => {
       const run = () => this.runOnAll(each, isExclusive ? undefined : turn)
@@ -89,7 +81,7 @@ export class CasesOnTarget {
       .filter((each) => !chosen.includes(each))
       .map((each) => skipped(each, this.findReasonToSkip(each)!))
     if (chosen.length === 0) return others
-    const isFine = (all: readonly Attempt[]) => all.every(({ result }) => result.outcome !== 'broken')
+    const isFine = (all: readonly Attempt[]) => all.every(({ result }) => result.outcome !== 'failed')
     try {
       const { value, failure } = await this.parts.outages.runAlone(() => this.runTogether(chosen), isFine)
       if (value === undefined) throw new UnusableTarget(`the server ${failure!.text}`)
@@ -125,17 +117,20 @@ export class CasesOnTarget {
   }
 
   /** Restarts launched servers with the settings that a case needs. Returns why it must be skipped, if they don't obey. */
-  private async configureFor(each: Case): Promise<string | undefined> {
+  private async configureFor(each: Case): Promise<Skip | undefined> {
     const { servers } = this.parts
     const { replyTimeout = defaultReplyTimeout } = this.options
     const lines = linesFor(each, this.options)
     if (each.combination === undefined && each.kind !== 'replication') await servers.runWith(lines)
-    else if (!(await servers.tryRunWith(lines))) return `the server exits with ${lines.join(', ')}`
+    else if (!(await servers.tryRunWith(lines)))
+      return unsuitable(`the server exits with ${lines.join(', ')}`)
     if (setsInterval(each, this.options) && !(await this.obeysInterval()))
-      return `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`
+      return unsuitable(`the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`)
     if (each.combination?.route.isLocal !== true) return undefined
     this.hasLocalSessions ??= await hasLocalSessions(this.target.addresses, replyTimeout)
-    return this.hasLocalSessions ? undefined : 'the server ignores localSessionsEnabled in zoo.cfg'
+    return this.hasLocalSessions
+      ? undefined
+      : unsuitable('the server ignores localSessionsEnabled in zoo.cfg')
   }
 
   /** Runs a case once for each rotation of the servers, because a leader and its followers run different code. */
@@ -148,10 +143,10 @@ export class CasesOnTarget {
       each.kind === 'bytes' && each.exchange('').forLimit !== undefined && configured?.maxBuffer === undefined
     if (needsLimit && (await acceptsPing(address, defaultMaxBuffer + 1, replyTimeout)))
       return {
-        result: skipped(
-          each,
-          'the server accepts longer frames than by default (use --configured jute.maxbuffer=N)',
-        ),
+        result: skipped(each, {
+          ...unsuitable('the server accepts longer frames than by default'),
+          remedy: 'use --configured jute.maxbuffer=N',
+        }),
         isClean: true,
       }
     const ignored = await this.configureFor(each)
@@ -169,7 +164,7 @@ export class CasesOnTarget {
       const { result, isClean } = await this.runRound(each, { first, isLast, turn })
       seconds += result.seconds
       unchecked.push(...(result.unchecked ?? []).filter((text) => !unchecked.includes(text)))
-      if (result.outcome === 'broken') failures.push(...findingsOf(result))
+      if (result.outcome === 'failed') failures.push(...findingsOf(result))
       if (!isLast && isClean && ranToEnd(result)) continue
       const all = failures.length > 0 ? joinFindings(failures) : result
       return { result: { ...all, seconds, ...(unchecked.length > 0 && { unchecked }) }, isClean }
@@ -196,7 +191,7 @@ export class CasesOnTarget {
   }
 
   /** Why a case can't be run; undefined when it can. */
-  private findReasonToSkip(each: Case): string | undefined {
+  private findReasonToSkip(each: Case): Skip | undefined {
     const { faulty } = this.target
     if (this.isStopped) return interrupted
     const { lost } = this.parts.outages
@@ -218,7 +213,8 @@ export class CasesOnTarget {
       (wanted) => options.configured?.maxBuffer ?? this.frameLimit.findUpTo(wanted),
     )
     const limit = `the server's jute.maxbuffer of ${maxBuffer} bytes`
-    if (fitted === undefined) return { result: skipped(each, `${exceedsLimit} ${limit}`), isClean: true }
+    if (fitted === undefined)
+      return { result: skipped(each, unsuitable(`the case is too large for ${limit}`)), isClean: true }
     const began = performance.now()
     const current = await CaseRound.prepare(fitted, { ...round, target, parts, options, maxBuffer })
     this.running.add(current)

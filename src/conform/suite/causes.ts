@@ -1,10 +1,10 @@
 /** Deduplicates failures for the conformance reports: groups failed cases by symptom, because one bug can fail hundreds. */
 import { groupBy } from '../../base/collections/group-by.js'
-import { classOf, levelOf, rankOfClass } from './oracle/clauses.js'
-import { type Deviation, notReached } from './oracle/deviation.js'
+import { classOf, levelOf, rankOfClass, reportedRule } from './oracle/clauses.js'
+import { type Deviation } from './oracle/deviation.js'
 import { describeMistake } from './report/describe-mistake.js'
-import { outlineOf } from './report/way-of-failing.js'
-import { findingsOf, type Result } from './result.js'
+import { outlineOf } from './oracle/failure-code.js'
+import { findingsOf, preventingCause, type Result } from './result.js'
 import { excuseOf, waiverOf, type Waivers } from './verdict.js'
 
 /** One symptom of a mistake, with the cases that show it. `report/problems.ts` joins related ones. */
@@ -46,17 +46,17 @@ function causeOf(results: readonly FailedResult[], all: readonly Result[], waive
   const gravest = byClass.get(Math.min(...byClass.keys()))!
   const fitting = gravest.filter((each) => reached.includes(each))
   const example = shortest(ofMostFrequentRule(fitting.length > 0 ? fitting : gravest))
-  const { rule, why, cause } = example.deviation
+  const { why, cause } = example.deviation
   const tested = new Set([example, ...reached])
   const ended = results.filter(
     (each) => !tested.has(each) && each.deviation.isDetail !== true && all.includes(each),
   )
-  const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
+  const notBegun = cause === undefined ? [] : all.filter((each) => preventingCause(each) === cause)
   const cost = results.length + notBegun.length
   const excuse = { waived: waiverOf(example, waivers), isExcused: excuseOf(example, waivers) !== undefined }
   return {
     text: describeMistake(example.deviation) ?? why,
-    rule,
+    rule: reportedRule(example),
     example,
     results,
     unreached: [...ended, ...notBegun],

@@ -12,6 +12,7 @@ export { readCases, type Case, type SuiteOptions, type SuiteRun }
 export { parseCases } from './case-file.js'
 export { Interrupted } from './visit-target.js'
 export type { Result } from './result.js'
+export type { Skip } from './skip.js'
 export type { Deviation } from './oracle/deviation.js'
 export type { Release } from './target/releases.js'
 export type { ServerAction, ServerControl } from './target/target.js'

@@ -1,4 +1,4 @@
-/** The rules under which earlier releases reported a failure, so that their baselines and waivers still accept it. */
+/** The rules under which earlier releases reported a failure, so that their waivers still accept it. */
 import type { Result } from './result.js'
 
 /** Maps today's rule to the earlier ones, for a wrong notification while `setWatches` is pending. */

@@ -3,27 +3,30 @@ import { requestNames } from '../../core/wire/index.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { NoAnswer } from './ask-within.js'
 import { type Case, serverActionsOf } from './case.js'
-import { type Deviation, DeviationError, deviationOf, isCrash, notReached } from './oracle/deviation.js'
+import { type Deviation, DeviationError, deviationOf, isCrash } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'
 import { findingsOf, type Result, skipped } from './result.js'
 import type { Failure } from './target/target-servers.js'
 import { failedProbe, isProbe } from './target/failed-probe.js'
 import type { Outage } from './target/outages.js'
+import { notReached } from './skip.js'
+import { groupBy } from '../../base/collections/group-by.js'
 
 /** WIRE-44: the server is lost, and no single case is known to be the reason. */
-export function lostServer({ code, text }: Failure): Result {
+export function lostServer({ code, text, cases = [] }: Failure & Partial<Outage>): Result {
   const [rule, cause] = ['WIRE-44', `the server ${text}`]
-  return failedProbe(
+  const result = failedProbe(
     'the server keeps serving',
     'try-operations',
     { rule, code: `${code} unknown`, why: cause, cause, allowed: [] },
     [],
   )
+  return { ...result, suspects: cases }
 }
 
 /** The result of a case that ran during an outage, but may not have caused it. */
 export function metOutage(each: Case, failure: Failure): Result {
-  const outage = lostServer(failure)
+  const outage = lostServer({ ...failure, cases: [each] })
   return { ...skipped(each, notReached(outage.deviation!.cause!)), outage }
 }
 
@@ -54,11 +57,14 @@ export function findUnblamedOutages(
   const isLossOfCase = ({ deviation }: Result) =>
     recorded.some(({ isPermanent }) => isPermanent) &&
     crashes.some((each) => each.deviation!.cause === deviation!.cause)
-  return [
-    ...new Map(
-      all.filter((each) => !isLossOfCase(each)).map((each) => [each.deviation!.code, each]),
-    ).values(),
-  ]
+  const byCode = groupBy(
+    all.filter((each) => !isLossOfCase(each)),
+    ({ deviation }) => deviation!.code,
+  )
+  return [...byCode.values()].map((own) => ({
+    ...own[0]!,
+    suspects: own.flatMap(({ suspects = [] }) => suspects),
+  }))
 }
 
 const mayStopServer = (each: Case): boolean =>
@@ -104,5 +110,5 @@ export function cannotStart(each: Case, error: unknown): Result {
 function broken(each: Case, found: Omit<Deviation, 'line'>, outcome?: Result): Result {
   const { transcript = [], decided = [], seconds = 0 } = outcome ?? {}
   const deviation = { ...found, line: outcome?.deviation?.line }
-  return { case: each, outcome: 'broken', deviation, transcript, decided, seconds }
+  return { case: each, outcome: 'failed', deviation, transcript, decided, seconds }
 }

@@ -6,13 +6,14 @@ import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
 import { pendingWrites } from './generated/pending-writes.js'
 import { featuresOf, featuresOfRequest } from './target/features-of.js'
-import { findingsOf, joinFindings, type Result, writesOutside } from './result.js'
+import { findingsOf, joinFindings, type Result } from './result.js'
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
 import { isConventional } from './write-guard.js'
 import { arbitraryRequest } from './generated/arbitrary-request.js'
 import { formatRequest } from '../../compare/traces/format-request.js'
+import { writesOutside } from './skip.js'
 
 const client = fc.constantFrom('a', 'b', 'c')
 
@@ -94,7 +95,7 @@ export async function runRandomPrograms(
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
     const own = await (running = run(caseOf(steps, seed)))
     const result = own.outage ?? own
-    if (result.why === writesOutside) return true
+    if (result.skip === writesOutside) return true
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
     differsFromSpec ??= result.differsFromSpec
@@ -115,7 +116,7 @@ export async function runRandomPrograms(
   const seconds = (performance.now() - began) / 1000
   return {
     case: { ...caseOf([], seed), name },
-    outcome: 'kept',
+    outcome: 'passed',
     transcript: [],
     decided: [],
     seconds,

@@ -1,11 +1,14 @@
-/** The result of a test case, for all conformance suites and report formats. The outcome `kept` means passed, and `broken` means failed. */
+/** The result of a test case, for all conformance suites and report formats. */
 import type { Case } from './case.js'
 import { type Deviation, wayOf } from './oracle/deviation.js'
+import { formatSkip, type Skip } from './skip.js'
+import type { Feature } from './target/target.js'
+import type { Behaviours } from './target/behaviours.js'
 
 /** The outcome of one case. */
 export interface Result {
   readonly case: Case
-  readonly outcome: 'kept' | 'broken' | 'skipped'
+  readonly outcome: 'passed' | 'failed' | 'skipped'
   /** How the case has failed, if it has. */
   readonly deviation?: Deviation
   /** The case's other failures, each with one deviation. A case continues after a wrong detail, so it can have several. */
@@ -20,7 +23,13 @@ export interface Result {
   readonly isOutsideClass?: true
   /** @internal The failure of a server that was lost while this skipped case ran beside others. */
   readonly outage?: Result
+  /** @internal For a crash that no single case is blamed for: the cases that may have caused it. */
+  readonly suspects?: readonly Case[]
+  /** The case ran several times, and has passed only in some. */
+  readonly isIntermittent?: true
   /** Why it was skipped. */
+  readonly skip?: Skip
+  /** The same in words. */
   readonly why?: string
   /** The transcript: requests and outputs, one line each, with the case's own paths. */
   readonly transcript: readonly string[]
@@ -39,12 +48,10 @@ export interface Result {
   readonly seconds: number
   /** The suite that has run the case. */
   readonly suite?: Suite
-  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. `added`: the baseline's release had no such check. */
+  /** The comparison with a baseline, which expects this failure (`known`), doesn't (`worse`), or has not tested the case (`added`). */
   readonly baseline?: {
-    readonly standing: 'known' | 'worse' | 'better' | 'new' | 'added'
+    readonly standing: 'known' | 'worse' | 'added'
     readonly text: string
-    /** The failure is `known` only in that an earlier one hid it: the case now gets further. */
-    readonly isFurther?: true
   }
 }
 
@@ -56,6 +63,7 @@ export const findingsOf = (result: Result): readonly Result[] => [
     case: result.case,
     ...(result.omitted && { omitted: result.omitted }),
     ...(result.suite && { suite: result.suite }),
+    ...(result.isIntermittent && { isIntermittent: result.isIntermittent }),
   })),
 ]
 
@@ -72,30 +80,21 @@ export function joinFindings(findings: readonly Result[]): Result {
 
 /** Whether all steps of the case were validated. */
 export const ranToEnd = (result: Result): boolean =>
-  result.outcome === 'kept' || findingsOf(result).every(({ deviation }) => deviation?.isDetail === true)
+  result.outcome === 'passed' || findingsOf(result).every(({ deviation }) => deviation?.isDetail === true)
 
 /** `server` and `ensemble` run the same cases. */
 export const suites = ['server', 'ensemble', 'peer', 'real', 'client'] as const
 export type Suite = (typeof suites)[number]
 
-/** Why the cases after Ctrl-C are skipped. */
-export const interrupted = 'the run was interrupted'
-
-/** Begins the reason of a case that needs a missing feature. */
-export const notOffered = 'the server does not offer'
+export type BehavioursBySuite = Readonly<Partial<Record<Suite, Behaviours>>>
 
 /** The missing features for which a case was skipped. */
-export const lackedFeatures = ({ why }: Pick<Result, 'why'>): readonly string[] =>
-  why?.startsWith(notOffered) === true ? why.slice(notOffered.length + 1).split(', ') : []
+export const lackedFeatures = ({ skip }: Result): readonly Feature[] =>
+  skip?.kind === 'missing' ? skip.features : []
 
-/** Why destructive cases are skipped. */
-export const mayHarm = 'the server may be harmed (use --destructive)'
-
-/** The beginning of the reason for a case that doesn't fit the server's limit. */
-export const exceedsLimit = 'the case is too large for'
-
-/** Why a case is skipped whose request could change a foreign znode. */
-export const writesOutside = "a request could change znodes that aren't the suite's (use --destructive)"
+/** The cause of the failure that has prevented a case. */
+export const preventingCause = ({ skip }: Result): string | undefined =>
+  skip?.kind === 'prevented' ? skip.cause : undefined
 
 const generated = [
   [/^schedule \d+ of seed \d+/, 'a schedule'],
@@ -105,11 +104,16 @@ const generated = [
 
 export const isGenerated = (name: string): boolean => generated.some(([pattern]) => pattern.test(name))
 
-/** Identifies a case in waivers and baselines: its name without the rules. All generated cases of a kind have one title. */
+/** Identifies a case in waivers: its name without the rules. All generated cases of a kind have one title. */
 export function titleOf(name: string): string {
   const [, title] = generated.find(([pattern]) => pattern.test(name)) ?? []
-  return title ?? name.replace(/^[A-Z]+-\d+(, [A-Z]+-\d+)*: /, '').replaceAll('’', "'")
+  return title ?? withoutRules(name).replaceAll('’', "'")
 }
+
+export const withoutRules = (name: string): string => name.replace(/^[A-Z]+-\d+(, [A-Z]+-\d+)*: /, '')
+
+/** Identifies a case in baselines: its title, or the number of a combination that every run has. It stays when the case's rules change. */
+export const idOf = (name: string): string => /^combination \d+(?= \()/.exec(name)?.[0] ?? titleOf(name)
 
 export interface Choice {
   readonly rule: string
@@ -121,10 +125,11 @@ export const choicesOf = (results: readonly Result[]): readonly Choice[] => [
   ...new Map(results.flatMap(({ choices = [] }) => choices.map((each) => [each.text, each]))).values(),
 ]
 
-export const skipped = (each: Case, why: string): Result => ({
+export const skipped = (each: Case, skip: Skip): Result => ({
   case: each,
   outcome: 'skipped',
-  why,
+  skip,
+  why: formatSkip(skip),
   transcript: [],
   decided: [],
   seconds: 0,

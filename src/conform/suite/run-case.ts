@@ -24,7 +24,7 @@ import { absentee } from './combinations/program.js'
 import { interleaved } from './interleaved.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
 import { expiryInPause, findEarlyExpiry, haveSurvived } from './oracle/ended-sessions.js'
-import { awaitExpiry, type ExpiryOptions, skipIfEndless } from './oracle/expiry.js'
+import { awaitExpiry, type ExpiryOptions, skipIfEndless, timeToExpire } from './oracle/expiry.js'
 import { blameLeftEphemeral } from './oracle/left-ephemerals.js'
 import { OutputComparison } from './oracle/output-comparison.js'
 import { refill, untilReaped } from './oracle/reaping.js'
@@ -41,6 +41,9 @@ import { readSlowly } from './oracle/slow-reader.js'
 import { raceSync } from './oracle/sync-race.js'
 import { type SendOptions, sendRequests } from './send-requests.js'
 import { sleepAtLeast } from './wait-until.js'
+import type { Skip } from './skip.js'
+import type { Measurements } from './target/behaviours.js'
+import { timeWrites } from './oracle/early-answers.js'
 
 export interface Outcome {
   readonly deviation: Deviation | undefined
@@ -49,7 +52,7 @@ export interface Outcome {
   /** A session has ended before its client could reconnect ({@link CaseClients.noteLateSessions}), so a deviation doesn't count. */
   readonly isLate?: boolean
   /** Why the case can't be run on this target. */
-  readonly skipped?: string
+  readonly skipped?: Skip
   /** The transcript: requests and outputs, one line each. */
   readonly transcript: readonly string[]
 }
@@ -57,6 +60,7 @@ export interface Outcome {
 export interface CaseRunOptions extends ExpiryOptions, SendOptions {
   /** The longest frame that it must accept, in bytes. */
   readonly maxBuffer: number
+  readonly measured: Measurements
   /** How many servers it has. */
   readonly servers: number
   /**
@@ -80,8 +84,6 @@ export interface CaseRunOptions extends ExpiryOptions, SendOptions {
   readonly causeSnapshots: () => Promise<void>
 }
 
-/** How long a server may take to close the connection of an overdue session, in milliseconds. */
-const expiryDelay = 300
 /** How late a server of an ensemble may have reported what it has heard of clients, on a busy machine. */
 const reportTolerance = 2000
 /** Many cases run at once, so longer frames could exhaust the server's memory. */
@@ -111,7 +113,12 @@ export class CaseRun {
     private readonly options: CaseRunOptions,
   ) {
     this.isSpread = serversOf(of) > 1
-    this.comparison = new OutputComparison(spec, this.transcript, (each) => clients.receiveAll(each))
+    this.comparison = new OutputComparison(
+      spec,
+      this.transcript,
+      (each) => clients.receiveAll(each),
+      options.measured,
+    )
   }
 
   async run(): Promise<Outcome> {
@@ -126,14 +133,14 @@ export class CaseRun {
         await (turn?.leaveIfSlow(running) ?? running)
       }
       line = undefined
-      if (this.isSpread) await this.comparison.compare(this.clients.all, false)
+      if ((this.isRunning && (await this.comparison.awaitSurplus(turn))) || this.isSpread)
+        await this.comparison.compare(this.clients.all, false)
       const hasDetails = this.spec.details.found.length > 0
       if (hasDetails) await this.blameLeftEphemeral()
       const isLate = hasDetails && !(await haveSurvived(this.clients.lateClients, this.options))
       return { deviation: undefined, isLate, transcript: this.transcript }
     } catch (error) {
-      if (error instanceof SkippedCase)
-        return { deviation: undefined, skipped: error.message, transcript: [] }
+      if (error instanceof SkippedCase) return { deviation: undefined, skipped: error.skip, transcript: [] }
       if (error instanceof NoAnswer)
         return {
           deviation: { ...cannotStart(this.of, error).deviation!, why: error.message, line },
@@ -162,7 +169,7 @@ export class CaseRun {
 
   private beginStep(): void {
     const { clients, spec } = this
-    clients.noteLateSessions((name) => this.isAbsent(name))
+    clients.noteLateSessions((name) => this.of.combination !== undefined && name === absentee)
     this.closedEarlier = new Set(clients.all.filter(({ id }) => !spec.isOpen(id)))
     this.endedEarlier = new Set(clients.all.filter(({ client }) => !spec.hasSession(client.sessionId)))
   }
@@ -170,10 +177,6 @@ export class CaseRun {
   /** A reset is the suite's doing only if the current step makes the server close that connection. */
   private mayHaveLostReplies(each: CaseClient): boolean {
     return each.isCutShort && !each.isIgnored && !this.spec.isOpen(each.id) && !this.closedEarlier.has(each)
-  }
-
-  private isAbsent(client: string): boolean {
-    return this.of.combination !== undefined && client === absentee
   }
 
   /** If the server can't be read, the case keeps its own deviation. */
@@ -202,53 +205,42 @@ export class CaseRun {
     switch (first.type) {
       case 'connect':
         // Only a session that has ended gets here, and the written cases test its refusal.
-        if (!this.options.canResume && first.session !== undefined && this.of.isGenerated === true) break
-        if (this.options.areServing()) await this.clients.connectAll(commands as readonly ConnectCommand[])
-        else await this.clients.connectWithoutQuorum(first)
-        break
+        if (!this.options.canResume && first.session !== undefined && this.of.isGenerated === true) return
+        return this.options.areServing()
+          ? this.clients.connectAll(commands as readonly ConnectCommand[])
+          : this.clients.connectWithoutQuorum(first)
       case 'disconnect':
-        await this.disconnect(this.clients.latest(first.client))
-        break
+        return this.disconnect(this.clients.latest(first.client))
       case 'expire':
-        await this.expire(commands as readonly ExpireCommand[])
-        break
+        return this.expire(commands as readonly ExpireCommand[])
       case 'reaping':
-        await this.reap(placed(first.path, this.options.root))
-        break
+        return this.reap(placed(first.path, this.options.root))
       case 'surveying':
-        await this.survey(placed(first.path, this.options.root))
-        break
+        return this.survey(placed(first.path, this.options.root))
       case 'snapshotting':
-        await this.options.share(this.options.causeSnapshots)
-        break
+        return this.options.share(this.options.causeSnapshots)
       case 'beginningLog':
-        beginLogs(this.options.folders(), this.options.root, first.hasHeader)
-        break
+        return beginLogs(this.options.folders(), this.options.root, first.hasHeader)
       case 'refilling':
-        await refill(
+        return refill(
           placed(first.path, this.options.root),
           this.clients.latest(first.client)!,
           this.options.checkInterval,
         )
-        break
       case 'racing':
-        await this.race(first)
-        break
+        return this.race(first)
+      case 'timing':
+        return timeWrites(first, this.options)
       case 'readingSlowly':
-        await this.readSlowly(first)
-        break
+        return this.readSlowly(first)
       case 'keeping':
-        await this.keep(first.requests)
-        break
+        return this.keep(first.requests)
       case 'request':
-        await this.request(commands as readonly RequestCommand[])
-        break
+        return this.request(commands as readonly RequestCommand[])
       case 'server':
-        await this.control(first)
-        break
+        return this.control(first)
       case 'wait':
-        await sleepAtLeast(first.ms)
-        break
+        return sleepAtLeast(first.ms)
       default:
         throw new Error(`${first.type} is not for a target that others may use`)
     }
@@ -350,20 +342,14 @@ export class CaseRun {
       from.renewal = placedRequest(request, root)
       longest = Math.max(longest, from.client.response?.timeOut ?? 0)
     }
-    await sleepAtLeast(this.timeToExpire(longest))
+    await sleepAtLeast(timeToExpire(longest, this.options))
     await this.request(requests.map(({ op }) => ({ type: 'request', client: op, request: probe })))
-  }
-
-  /** SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick. */
-  private timeToExpire(timeOut: number): number {
-    skipIfEndless(timeOut)
-    return timeOut + 1.5 * this.options.tickTime + expiryDelay
   }
 
   private async readSlowly({ client, path }: Extract<CaseCommand, { type: 'readingSlowly' }>): Promise<void> {
     if (this.clients.latest(client) === undefined) await this.clients.connect({ ...newSession, client })
     const reader = this.clients.latest(client)!
-    const ms = this.timeToExpire(reader.client.response?.timeOut ?? 0)
+    const ms = timeToExpire(reader.client.response?.timeOut ?? 0, this.options)
     await readSlowly(placed(path, this.options.root), reader, ms, this.options)
     if (reader.isIgnored) this.spec.disconnect(reader.id)
   }

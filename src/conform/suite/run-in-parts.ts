@@ -1,16 +1,16 @@
 /** Runs the suite several times on one server: to keep known crashes for the end, and for `--repeat`. */
 import { UnusableTarget } from '../io/unusable-target.js'
-import { stageOf } from './case-order.js'
+import { isValid } from './case-order.js'
 import type { Case } from './case.js'
 import { mergeRepeats } from './merge-repeats.js'
-import { notReached } from './oracle/deviation.js'
 import { lostServer } from './outage-results.js'
-import { interrupted, type Result, skipped } from './result.js'
+import { type Result, skipped } from './result.js'
 import type { SuiteRun } from './run-suite.js'
 import { isProbe } from './target/failed-probe.js'
 import { outage } from './target/target-servers.js'
 import type { Feature } from './target/target.js'
 import { Interrupted } from './visit-target.js'
+import { interrupted, notReached } from './skip.js'
 
 /** Cases that run together. */
 export interface Part {
@@ -18,7 +18,9 @@ export interface Part {
   /** Features that the suite must not try yet, because that is known to stop the server. */
   readonly untried?: readonly Feature[]
   /** Whether the cases run one at a time, so that a crash can be attributed. */
-  readonly isFatal?: boolean
+  readonly isOneAtATime?: boolean
+  /** Whether a crash is expected. Then all its cases are suspects for one that no single case is blamed for. */
+  readonly mayCrash?: boolean
 }
 
 /**
@@ -33,14 +35,14 @@ export async function runInParts(
 ): Promise<SuiteRun & { readonly repeats: number }> {
   const byPart: SuiteRun[][] = []
   let last: SuiteRun | undefined
-  const merge = () => joinParts(cases, byPart.map(mergeRepeats))
+  const merge = () => joinParts(cases, byPart.map(mergeRuns))
   try {
     for (const part of repeats === 1 ? parts : parts.flatMap(splitOffUnusual)) {
       const runs = last?.lost === undefined ? [] : [skipPart(part, last)]
       byPart.push(runs)
       while (runs.length < repeats && last?.lost === undefined) {
         last = await runOrLose(part, last, runPart)
-        runs.push(last)
+        runs.push(part.mayCrash === true ? suspect(part, last) : last)
       }
     }
     return { ...merge(), lost: last!.lost, repeats: byPart[0]!.length }
@@ -54,9 +56,20 @@ export async function runInParts(
   }
 }
 
+const mergeRuns = (runs: readonly SuiteRun[]): SuiteRun => ({
+  ...runs[0]!,
+  faults: mergeRepeats(runs.map(({ faults }) => faults)),
+  results: mergeRepeats(runs.map(({ results }) => results)),
+})
+
+const suspect = ({ cases }: Part, run: SuiteRun): SuiteRun => ({
+  ...run,
+  faults: run.faults.map((each) => (each.suspects === undefined ? each : { ...each, suspects: cases })),
+})
+
 /** Unusual requests are the most likely to stop a server, so they wait until all repeats of the other cases have ended. */
 function splitOffUnusual(part: Part): readonly Part[] {
-  const isUnusual = (each: Case) => stageOf(each) === 'unusual'
+  const isUnusual = (each: Case) => !isValid(each)
   return [part.cases.filter((each) => !isUnusual(each)), part.cases.filter(isUnusual)]
     .filter((cases) => cases.length > 0)
     .map((cases) => ({ ...part, cases }))
@@ -82,11 +95,16 @@ function skipPart({ cases }: Part, { target, lost }: SuiteRun): SuiteRun {
   return { target, lost, faults: [], results: cases.map((each) => skipped(each, why)) }
 }
 
-/** Each part repeats the probes, so a failed one is kept only once. */
+/** Each part repeats the probes, so a failed one is kept only once, as the first part has found it. */
 function joinParts(cases: readonly Case[], runs: readonly SuiteRun[]): SuiteRun {
   if (runs.length === 1 && runs[0]!.results.length === cases.length) return runs[0]!
   const results = new Map(runs.flatMap((run) => run.results).map((each) => [each.case.name, each]))
-  const faults = new Map(runs.flatMap((run) => run.faults).map((each) => [each.case.name, each]))
+  const faults = new Map(
+    runs
+      .toReversed()
+      .flatMap((run) => run.faults)
+      .map((each) => [each.case.name, each]),
+  )
   return {
     ...runs[0]!,
     faults: [...faults.values()],

@@ -1,7 +1,7 @@
 /** The test runner of `zoospec conform`. It runs most cases one by one on the server (the "target"), and concurrently those that wait. */
 import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
-import { type CaseRarity, stageOf } from './case-order.js'
+import { type CaseRarity, isValid, stageOf } from './case-order.js'
 import { qualifyLateExpiries } from './oracle/ended-sessions.js'
 import { findUnblamedOutages } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
@@ -9,7 +9,7 @@ import { type Case, hasFixedCourse, hasRace, waits } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
 import { mergeRounds } from './merge-repeats.js'
 import { reusesZxid } from './oracle/deviation.js'
-import { findingsOf, interrupted, ranToEnd, type Result, skipped } from './result.js'
+import { findingsOf, ranToEnd, type Result, skipped } from './result.js'
 import { isOfSizes } from './generated/generated-cases.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './scripted-cases.js'
@@ -18,6 +18,8 @@ import type { Outage } from './target/outages.js'
 import type { Address, ServerControl, SpareTarget, Target } from './target/target.js'
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, type Visit, visitTarget } from './visit-target.js'
+import { interrupted } from './skip.js'
+import { findMissingFeatures } from './missing-features.js'
 
 /** The options of a run of the suite. */
 export interface SuiteOptions extends VisitOptions {
@@ -41,8 +43,6 @@ export interface SuiteRun {
   /** Operations that fail when tried alone, and the loss of the server. The cases that they prevent are skipped. */
   readonly faults: readonly Result[]
   readonly results: readonly Result[]
-  /** @internal Whether the server has survived all probes. */
-  readonly hasProbed?: boolean
   /** @internal Set if the server is down for good. */
   readonly lost?: Outage | undefined
 }
@@ -83,7 +83,7 @@ export async function runSuite(
   const inStage = (stage: CaseRarity) =>
     together.filter(([, each]) => stageOf(each) === stage).sort((a, b) => isEssential(b) - isEssential(a))
   const ordinary = inStage('ordinary')
-  // A server that can't be restarted gets the riskiest requests last: `ordinary` cases, then `rarer`, then `unusual` ones.
+  // A server that can't be restarted gets the riskiest requests last: all valid cases, then `unusual`, then `malformed` ones.
   const isStaged = options.control === undefined
   // The first stays on the main target, so that its restart has to recover the writes of all concurrent cases.
   const queue = new CaseQueue(alone.slice(1), ([, each]) => linesFor(each, options))
@@ -142,30 +142,50 @@ export async function runSuite(
   }
   const runOnMain = async (visit: Visit): Promise<void> => {
     const valid = [...ordinary.filter(([at]) => results[at] === undefined), ...inStage('rarer')]
-    await runTogether(visit, isStaged ? valid : [...valid, ...inStage('unusual')])
-    if (isStaged) {
-      await runAllCombinations(visit)
-      await runTogether(visit, inStage('unusual'))
-    }
+    if (isStaged) return runInStages(visit, valid)
+    await runTogether(visit, [...valid, ...inStage('unusual'), ...inStage('malformed')])
     await runTogether(visit, alone.slice(0, 1))
     await runQueued(visit, options.control)
-    if (!isStaged) await runAllCombinations(visit)
-    // On a slow server they take most of the time, and would delay the replies to any other case.
-    for (const each of sizes) await runTogether(visit, [each])
+    await runAllCombinations(visit, combinations)
+    await runEach(visit, sizes)
   }
-  const runAllCombinations = async (visit: Visit): Promise<void> => {
-    if (combinations.length === 0) return
+  const runInStages = async (visit: Visit, valid: readonly Entry[]): Promise<void> => {
+    await runTogether(visit, valid)
+    await runEach(
+      visit,
+      alone.filter(([, each]) => isValid(each)),
+    )
+    await runAllCombinations(visit, combinations.filter(isValid))
+    await runEach(visit, sizes)
+    for (const stage of ['unusual', 'malformed'] as const) {
+      await runAllCombinations(
+        visit,
+        combinations.filter((each) => stageOf(each) === stage),
+      )
+      await runTogether(visit, inStage(stage))
+      await runEach(
+        visit,
+        alone.filter(([, each]) => stageOf(each) === stage),
+      )
+    }
+  }
+  // On a slow server the cases of sizes would delay the replies to any other case.
+  const runEach = async (visit: Visit, entries: readonly Entry[]): Promise<void> => {
+    for (const each of entries) await runTogether(visit, [each])
+  }
+  const runAllCombinations = async (visit: Visit, own: readonly Case[]): Promise<void> => {
+    if (own.length === 0) return
     const recordCase = (result: Result) => record(cases.indexOf(result.case), result)
-    await runCombinations(visit, [combinations], {
+    await runCombinations(visit, [own], {
       ...options,
-      cases: combinations,
+      cases: own,
       atOnce,
       signal,
       ended: recordCase,
     })
   }
   const runRest = async (visit: Visit): Promise<SuiteRun> => {
-    const { target, faults, hasProbed } = visit
+    const { target, faults } = visit
     knownFaults = faults
     for (const each of faults) ended?.(each)
     const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
@@ -174,9 +194,8 @@ export async function runSuite(
     const lost = outages.find(({ isPermanent }) => isPermanent)
     return {
       target,
-      faults: withOutages(faults, results),
+      faults: withOutages([...faults, ...findMissingFeatures(results, options.without ?? [])], results),
       results: qualifyLateExpiries(results),
-      hasProbed,
       lost,
     }
   }

@@ -1,7 +1,8 @@
 /** The runner that the peer and client suites share. Their cases are async functions ("scripts"), which it runs with bounded concurrency. */
 import type { Case } from './case.js'
-import { DeviationError, deviationOf, notReached } from './oracle/deviation.js'
+import { DeviationError, deviationOf } from './oracle/deviation.js'
 import { type Result, skipped } from './result.js'
+import { notReached, type Skip, unsuitable } from './skip.js'
 
 export interface ScriptedCase {
   /** Unique, for example `ELECTION-40: a better vote replaces the proposal`. */
@@ -21,6 +22,12 @@ export interface RunOptions {
 /** The case can't be run on this target. The message is the reason. */
 export class SkippedCase extends Error {
   override readonly name = 'SkippedCase'
+  readonly skip: Skip
+
+  constructor(reason: string | Skip) {
+    super(typeof reason === 'string' ? reason : reason.text)
+    this.skip = typeof reason === 'string' ? unsuitable(reason) : reason
+  }
 }
 
 /** A name begins with the case's rules. */
@@ -64,11 +71,11 @@ export async function resultOf(
   })
   try {
     await run()
-    return resultWith({ outcome: 'kept' })
+    return resultWith({ outcome: 'passed' })
   } catch (error) {
-    if (error instanceof SkippedCase) return skipped(headingOf(each), error.message)
+    if (error instanceof SkippedCase) return skipped(headingOf(each), error.skip)
     if (!(error instanceof DeviationError)) throw error
-    return resultWith({ outcome: 'broken', deviation: deviationOf(error, undefined) })
+    return resultWith({ outcome: 'failed', deviation: deviationOf(error, undefined) })
   }
 }
 

@@ -1,12 +1,10 @@
 /** Computes a conformance run's verdict. A violated MUST fails it, unless a waiver (an expected failure) or the baseline covers it. A SHOULD doesn't. */
 import { earlierRulesOf } from './earlier-rules.js'
-import { titlesOf } from './earlier-titles.js'
-import { levelOf } from './oracle/clauses.js'
-import { earlierCodeOf } from './oracle/failure-code.js'
+import { levelOf, reportedRule } from './oracle/clauses.js'
+import { earlierCodeOf, hashCode } from './oracle/failure-code.js'
 import { byHarm } from './report/consequences.js'
-import { hashText } from './report/way-of-failing.js'
-import { findingsOf, joinFindings, ranToEnd, type Result } from './result.js'
-import { type Deviation, generalRuleOf, notReached, statFieldOf } from './oracle/deviation.js'
+import { findingsOf, joinFindings, ranToEnd, type Result, titleOf } from './result.js'
+import { type Deviation, generalRuleOf, statFieldOf } from './oracle/deviation.js'
 
 /** `only accepted failures`: no case has passed, and no failure counts. `incomplete`: no failure counts, and nothing was judged. */
 export type Verdict =
@@ -25,7 +23,7 @@ export type Waivers = ReadonlyMap<string, string>
 /** The keys without a code that cover a result, the narrowest first. */
 function scopesOf({ case: of, suite }: Result, rules: readonly string[]): readonly string[] {
   const inSuite = suite === undefined ? [] : [` in ${suite}`]
-  const inCase = [...inSuite, ' in'].flatMap((each) => titlesOf(of.name).map((title) => `${each} "${title}"`))
+  const inCase = [...inSuite, ' in'].map((each) => `${each} "${titleOf(of.name)}"`)
   return [...inCase, ...inSuite, ''].flatMap((place) => rules.map((rule) => rule + place))
 }
 
@@ -45,10 +43,13 @@ function keysWithCode(result: Result, found: Deviation): readonly string[] {
   if (code === undefined) return []
   // A waiver may give the first words of the code, or its hash from a redacted report.
   const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
-  const codes = [hashText(code), hashText(earlierCodeOf(code)), ...prefixes]
-  return scopesOf(result, [rule, generalRuleOf(found), ...earlierRulesOf(result)]).flatMap((scope) =>
-    codes.map((each) => `${scope} as "${each}"`),
-  )
+  const codes = [hashCode(code), hashCode(earlierCodeOf(code)), ...prefixes]
+  return scopesOf(result, [
+    rule,
+    generalRuleOf(found),
+    reportedRule(result),
+    ...earlierRulesOf(result),
+  ]).flatMap((scope) => codes.map((each) => `${scope} as "${each}"`))
 }
 
 const withoutCode = (key: string): string => key.replace(/ as ".*"$/, '')
@@ -107,16 +108,16 @@ export function unusedWaivers(results: readonly Result[], waivers: Waivers): rea
         .flatMap(findingsOf)
         .flatMap((each) => (each.outcome === outcome ? keysOf(each, rules(each)) : [])),
     )
-  const failed = covering('broken', rulesOf)
+  const failed = covering('failed', rulesOf)
   // A case need not name the rule that it violates, so a waiver with a title and a code is looked up without its rule.
-  const passed = covering('kept', (each) => ['', ...rulesOf(each)])
+  const passed = covering('passed', (each) => ['', ...rulesOf(each)])
   const scopeOf = (key: string) => withoutCode(key.includes('" as "') ? key.replace(/^\S+/, '') : key)
   return [...waivers.keys()].filter((key) => passed.has(scopeOf(key)) && !failed.has(key))
 }
 
 /** Waivers with a title that no result has: the case is of another suite, was not selected, or doesn't exist. */
 export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
-  const titles = new Set(results.flatMap(({ case: { name } }) => titlesOf(name)))
+  const titles = new Set(results.map(({ case: { name } }) => titleOf(name)))
   return [...waivers.keys()].filter((key) => {
     const title = /"(.*)"$/.exec(withoutCode(key))?.[1]
     return title !== undefined && !titles.has(title)
@@ -128,9 +129,9 @@ export const isWorse = ({ baseline, isOutsideClass }: Result): boolean =>
 
 /** Whether a result violates a MUST, and neither a waiver nor a failure in the baseline accepts that. */
 export const isUnaccepted = (result: Result, waivers: Waivers): boolean =>
-  result.outcome === 'broken' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
+  result.outcome === 'failed' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
 
-/** A check that the baseline's release lacked doesn't fail the run. It still counts for the verdict of its class. */
+/** A case that the baseline has not tested doesn't fail the run. It still counts for the verdict of its class. */
 const isViolation = (result: Result, waivers: Waivers): boolean =>
   result.baseline?.standing !== 'added' && result.isOutsideClass !== true && isUnaccepted(result, waivers)
 
@@ -151,8 +152,8 @@ export function verdictOf(results: readonly Result[], waivers: Waivers = new Map
   const has = (outcome: Result['outcome']) => results.some((each) => each.outcome === outcome)
   const deviates = results
     .flatMap(findingsOf)
-    .some((each) => each.outcome === 'broken' && each.isOutsideClass !== true)
-  if (has('kept')) return deviates ? 'conformant with deviations' : 'conformant'
-  const isPrevented = !results.some(ranToEnd) && results.some(({ why }) => why?.startsWith(notReached('')))
-  return has('broken') && !isPrevented ? 'only accepted failures' : 'incomplete'
+    .some((each) => each.outcome === 'failed' && each.isOutsideClass !== true)
+  if (has('passed')) return deviates ? 'conformant with deviations' : 'conformant'
+  const isPrevented = !results.some(ranToEnd) && results.some(({ skip }) => skip?.kind === 'prevented')
+  return has('failed') && !isPrevented ? 'only accepted failures' : 'incomplete'
 }

@@ -8,6 +8,7 @@ import type { StatedSettings } from './target/configured.js'
 import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'
 import type { ServerControl, Feature, SpareTarget } from './target/target.js'
+import type { Measurements } from './target/behaviours.js'
 
 export interface VisitOptions {
   /** The cases to run, if they are known: only the operations that they need are tried before. */
@@ -34,6 +35,8 @@ export interface VisitOptions {
   readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */
   readonly onOutage?: (outage: Outage) => void
+  /** @internal Collects what several visits of one target measure. */
+  readonly measured?: Measurements
   /** @internal Notes the cases that are running. */
   readonly running?: RunningCases
   /** @internal Computes the expected answers in place of the spec. */

@@ -33,13 +33,12 @@ import {
 } from './target/try-operations.js'
 import { allowsHarm, outsideFeatures, type VisitOptions } from './visit-options.js'
 import { succeeds, withLimit } from './with-limit.js'
+import type { Measurements } from './target/behaviours.js'
 
 export interface Visit {
   readonly target: Target
   /** Missing or faulty operations; cases that need them are skipped. */
   readonly faults: readonly Result[]
-  /** Whether the target was still up at the end of the probes. */
-  readonly hasProbed: boolean
   /** @param isAlone whether it waits for all other cases, and they for it */
   run(each: Case, isAlone?: boolean): Promise<Result>
   /** Runs cases that share their restarts. The results are in any order. */
@@ -113,11 +112,13 @@ class SuiteOnTarget {
   private readonly failedProbes = new Map<string, Result>()
   private readonly report = (fault: Result): void => void this.failedProbes.set(fault.case.name, fault)
   private hasRoot = false
+  private readonly measured: Measurements
 
   constructor(
     private readonly addresses: readonly Address[],
     private readonly options: VisitOptions,
   ) {
+    this.measured = options.measured ?? { behaviours: {}, notificationDelay: 0 }
     this.replyTimeout = ownReplyTimeout(options)
     this.probeTimeout = Math.max(this.replyTimeout / 2, minReplyTimeout)
     this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
@@ -194,7 +195,18 @@ class SuiteOnTarget {
       detectSessionBounds(trial.address, options.configured ?? {}, probeTimeout),
     )
     const { bounds, fault: ofBounds } = this.timeouts
-    const known = { addresses, root, tried, bounds, connections, replyTimeout: probeTimeout, isFirstStage }
+    const { measured } = this
+    Object.assign(measured.behaviours, this.timeouts.measured)
+    const known = {
+      addresses,
+      root,
+      tried,
+      bounds,
+      connections,
+      replyTimeout: probeTimeout,
+      isFirstStage,
+      measured,
+    }
     const { target, faults: ofProbes } =
       outages.lost !== undefined && this.target !== undefined
         ? { target: { ...this.target, missing: tried.missing, faulty: causesByFeature(tried) }, faults: [] }
@@ -212,7 +224,6 @@ class SuiteOnTarget {
     return {
       target,
       faults: [...faults, ...this.failedProbes.values()],
-      hasProbed: lost === undefined,
       run: async (each, isAlone) =>
         (await runReduced([each], target, async ([own]) => [await cases.run(own!, isAlone)]))[0]!,
       runBatch: (batch) => runReduced(batch, target, (own) => cases.runBatch(own)),

@@ -12,12 +12,12 @@ import {
   type Request,
 } from '../../../spec/vocabulary/index.js'
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
-import { mayHarm, writesOutside } from './result.js'
+import { mayHarm, type Skip, writesOutside } from './skip.js'
 import { framesOf } from './target/features-of.js'
 
 export class WriteGuard {
   /** Why a request was not sent. The case's outcome then says nothing about the server. */
-  refusal: string | undefined
+  refusal: Skip | undefined
 
   /** @param root the suite's znode */
   constructor(private readonly root: string) {}

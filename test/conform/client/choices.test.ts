@@ -5,6 +5,7 @@ import { choicesOf, type Result, skipped } from '../../../src/conform/suite/resu
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
 import { readSpecEdition } from '../../../src/base/io/read-rules.js'
 import { noPaint } from '../../../src/base/text/colors.js'
+import { unsuitable } from '../../../src/conform/suite/skip.js'
 
 const lost = { rule: 'CLIENT-81', text: 'reads fail with ConnectionLoss' }
 const dropped = { rule: 'CLIENT-82', text: 'watches end with the connection' }
@@ -13,9 +14,9 @@ const next = { rule: 'CLIENT-80', text: 'the application opens the next session'
 const resultWith = (...choices: Result['choices'] & object): Result => ({
   ...skipped(
     { kind: 'steps', name: 'x', rules: [], file: '', source: undefined, destructive: undefined, steps: [] },
-    'no reason',
+    unsuitable('no reason'),
   ),
-  outcome: 'kept',
+  outcome: 'passed',
   choices,
 })
 

@@ -29,7 +29,8 @@ const bad = summarize(
 const results = { cases, libraries: [good, bad] }
 
 test('the page counts the cases of each library, and lists only failures and choices', (t) => {
-  t.deepEqual(clientsPage(results).match(/^\| \w.*/gm), [
+  const [measured] = clientsPage(results).split('## What goes wrong')
+  t.deepEqual(measured!.match(/^\| \w.*/gm), [
     '| library | passed | failed | skipped |',
     '| good | 1 | 0 | 2 |',
     '| bad 1.2 | 1 | 1 | 1 |',

@@ -58,15 +58,15 @@ for (const [declare, library] of [
     )
     const command = library.command(folder.path).replaceAll('{adapters}', resolve('adapters'))
     const results = await runClientSuite(cases, { command, replyTimeout: 15_000, atOnce: 8 })
-    const failed = results.filter(({ outcome }) => outcome === 'broken')
+    const failed = results.filter(({ outcome }) => outcome === 'failed')
     const details = results
-      .filter(({ outcome }) => outcome !== 'kept')
+      .filter(({ outcome }) => outcome !== 'passed')
       .map((each) => `${each.case.name}: ${each.deviation?.why ?? each.why}`)
       .join('\n')
     const violated = new Set(failed.map(({ deviation }) => deviation!.rule))
     const chosen = new Set(results.flatMap(({ choices = [] }) => choices.map(({ rule }) => rule)))
     if (name === 'zoospec/client')
-      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), [...chosen]], [[], []], details)
+      t.deepEqual([results.filter(({ outcome }) => outcome !== 'passed'), [...chosen]], [[], []], details)
     if (isNight) {
       for (const rule of racy) t.log(`${rule}: ${violated.delete(rule) ? 'violated' : 'not seen'}`)
       if (chosen.delete('CLIENT-84')) t.log('CLIENT-84: chosen')

@@ -42,7 +42,7 @@ async function giveUp(stage: ClientStage, end: SessionEnd): Promise<void> {
 const endings: readonly (readonly [when: string, end: SessionEnd, outcome: string, isAlive: boolean])[] = [
   ['after a cut', ({ proxy }) => proxy.cut(), 'skipped', false],
   ['after a restart', ({ stage }) => stage.restart(), 'skipped', false],
-  ['on a healthy connection', ({ client }) => client.destroy(), 'broken', true],
+  ['on a healthy connection', ({ client }) => client.destroy(), 'failed', true],
 ]
 
 for (const [when, end, outcome, isAlive] of endings)
@@ -54,7 +54,7 @@ for (const [when, end, outcome, isAlive] of endings)
     }
     const { result } = await runClientCase({ name: 'a case', rules: ['CLIENT-66'], file: '', run }, options)
     t.like(result, { outcome })
-    t.is(result.deviation?.code, outcome === 'broken' ? 'no-reconnect' : undefined)
+    t.is(result.deviation?.code, outcome === 'failed' ? 'no-reconnect' : undefined)
   })
 
 /** Starts a case with an adapter whose calls fail with these errors. */

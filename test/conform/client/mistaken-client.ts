@@ -90,12 +90,31 @@ const givesUp =
     })
   }
 
+/** Never reconnects if a connection ends right after the client has sent this message of its set-up. */
+const hangsDuring = (step: string) => () => {
+  let isWaiting = false
+  const isHandshake = step === 'the handshake'
+  change(RequestWriter, isHandshake ? 'writeHandshake' : 'write', (write, ...args) => {
+    isWaiting ||= isHandshake || (args[1] as Request).op.startsWith(step)
+    write(...args)
+  })
+  change(SessionConnection, 'received', (received, bytes) => {
+    isWaiting = false
+    received(bytes)
+  })
+  change(SessionConnection, 'scheduleAttempt', (schedule) => isWaiting || schedule())
+}
+
 const mistakes: Readonly<Record<string, () => void>> = {
   'always tries the same server': () =>
     change(SocketHost, 'open', function (open) {
       this['turn'] = 0
       open()
     }),
+  'hangs after a loss during the handshake': hangsDuring('the handshake'),
+  'hangs after a loss during auth': hangsDuring('auth'),
+  'hangs after a loss during sasl': hangsDuring('sasl'),
+  'hangs after a loss during setWatches': hangsDuring('setWatches'),
   'waits for a welcome without end': omit(LateTimer, 'afterRunning'),
   'connects again at once': () =>
     change(SessionConnection, 'scheduleAttempt', function () {

@@ -198,6 +198,23 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
   ['falls back to plain text', 'is encrypted, too', 'CLIENT-75: the client sends plain text'],
   ['accepts any certificate', 'a forged certificate', "CLIENT-75: the client sends its session's password"],
   ['accepts any name', 'CLIENT-76', "CLIENT-76: the client sends its session's password"],
+  ...(
+    [
+      ['starts', 'the handshake'],
+      ['starts', 'auth'],
+      ['reconnects', 'the handshake'],
+      ['reconnects', 'auth'],
+      ['reconnects', 'sasl'],
+      ['reconnects', 'setWatches'],
+    ] as const
+  ).map(
+    ([does, step]) =>
+      [
+        `hangs after a loss during ${step}`,
+        `${does} although connections end during ${step}`,
+        'CLIENT-66: waited',
+      ] as const,
+  ),
 ]
 
 const clientThat = (mistake: string) => ({
@@ -257,7 +274,7 @@ for (const habit of ['follows the page', 'asks ruok before it connects', 'pings 
       sampleOf(allClientCases, habit === 'follows the page' ? 10 : 30),
       options,
     )
-    const broken = results.filter(({ outcome }) => outcome === 'broken')
+    const broken = results.filter(({ outcome }) => outcome === 'failed')
     t.deepEqual(
       broken.map((each) => [each.case.name, each.deviation, each.transcript]),
       [],

@@ -38,7 +38,7 @@ for (const [declare, program] of rotate(test.serial, defaultPrograms, 6))
     const { outcome, deviation, transcript } = withFindings(
       await runClientCase(program, { command: correct, replyTimeout: 10_000 }),
     )
-    t.is(outcome, 'kept', [deviation?.why, ...transcript].join('\n'))
+    t.is(outcome, 'passed', [deviation?.why, ...transcript].join('\n'))
   })
 
 const found: readonly (readonly [mistake: string, rule: string, steps: readonly Step[]])[] = [

@@ -22,7 +22,7 @@ function stalling(times: number): ClientCase {
 const options = { command: 'cat >/dev/null', replyTimeout: 1000 }
 
 onPosix(test.serial)('a case that fails during a stall runs again', async (t) => {
-  t.is((await runClientCase(stalling(1), options)).result.outcome, 'kept')
+  t.is((await runClientCase(stalling(1), options)).result.outcome, 'passed')
 })
 
 /** A case that passes, though its client leaves during a stall a number of times. */
@@ -44,14 +44,14 @@ function leaving(times: number): ClientCase {
 
 onPosix(test.serial)('a case that passes runs again if the client has left during a stall', async (t) => {
   t.like((await runClientCase(leaving(1), options)).result, {
-    outcome: 'kept',
+    outcome: 'passed',
     choices: [{ text: 'undisturbed' }],
   })
 })
 
 inGate(onPosix(test.serial))('a case that passes only during stalls has no verdict', async (t) => {
   t.like(await runClientCase(leaving(Infinity), options), {
-    result: { outcome: 'skipped', why: suiteStalled },
+    result: { outcome: 'skipped', skip: suiteStalled },
     verdict: undefined,
   })
 })
@@ -62,7 +62,7 @@ inGate(onPosix(test.serial))('a stall before the launch of the client excuses no
     stage.launch(await stage.proxy())
     stage.deviates('CLIENT-20', 'pings-late', 'the client sends nothing', [])
   }
-  t.is((await runClientCase({ ...stalling(0), run }, options)).result.outcome, 'broken')
+  t.is((await runClientCase({ ...stalling(0), run }, options)).result.outcome, 'failed')
 })
 
 atNight(onPosix(test.serial))('a case that stalls each time is skipped', async (t) => {

@@ -22,11 +22,9 @@ test('--class essential has all cases of a default run', (t) => {
 
 test("a failure's class decides the run, and not its case's", (t) => {
   const exact = fails('TREE-11: exact')
+  t.regex(report([passed, exact], [], run).text, /^1 failure outside the class/m)
   for (const args of [[], baseline(t, [passed, passes('TREE-11: exact')], run)]) {
-    t.regex(
-      report([passed, exact], args, run).text,
-      /^1 failure outside the class[^]*^it: (conformant|passed)\./m,
-    )
+    t.regex(report([passed, exact], args, run).text, /^it: (conformant|passed)\./m)
     t.is(report([passed, inExactCase], args, run).code, 1)
     t.is(report([passed, { ...exact, further: [inExactCase] }], args, run).code, 1)
   }
@@ -43,14 +41,14 @@ test('a baseline of edition 6 excuses the cases that its --class essential left 
     const text = report([passed], ['--json'], run).text.replace(/"edition": \d+/, `"edition": ${edition}`)
     return report([passed, inExactCase], ['--baseline', temporaryFile(t, 'old.json', text)], run).code
   }
-  t.deepEqual([6, 7].map(codeWith), [0, 1])
+  t.deepEqual([6, 10].map(codeWith), [0, 1])
 })
 
 test('the races that Apache 3.9.6 shows to clients are Exact', (t) => {
   const waivers = readFileSync('docs/waivers/apache-3.9.6-timing.txt', 'utf8')
   const cases = readCases()
   for (const [line, rule = '', title, code = ''] of waivers.matchAll(
-    /^(\S+)(?: in .*"(.*)")? as "(.*)":.*#clients/gm,
+    /^(?!BROADCAST)(\S+)(?: in .*"(.*)")? as "(.*)":.*docs\/deviations/gm,
   )) {
     const name =
       title === undefined ? passed.case.name : cases.find((each) => each.name.endsWith(title))!.name
@@ -110,7 +108,7 @@ test("SERVICE-30, WIRE-22: the zxid of auth, and a missing readOnly byte, don't 
   const only = ['the same password', 'auth is answered', 'SESSION-18'].flatMap((each) => ['--only', each])
   const { code, text } = await runConform(String(server.port), '--class', 'essential', ...only)
   t.is(code, 0, text)
-  t.deepEqual(text.match(/(?<=^Exact +)[A-Z]\S+/gm)?.sort(), ['SERVICE-30b', 'WIRE-22b'])
+  t.deepEqual(text.match(/(?<=^Exact +)[A-Z]\S+/gm)?.sort(), ['SERVICE-30', 'WIRE-22'])
 })
 
 test("another failure in a race's case keeps its class", (t) => {

@@ -129,7 +129,7 @@ class WorkloadProcess {
     for (let line = await this.lines.next(); line.done !== true; line = await this.lines.next()) {
       const [word, subject = '', why = ''] = line.value.split('\t')
       if (word === 'done') return broken
-      if (word === 'broken') broken.push({ library: this.library, part: subject, why })
+      if (word === 'failed') broken.push({ library: this.library, part: subject, why })
       if (word === 'cut' || word === 'mend') {
         const relay = relays.find((each) => each.port === Number(subject))!
         relay.isSilent = word === 'cut'

@@ -15,7 +15,7 @@ test.serial('a server that does not store the accepted epoch violates BROADCAST-
   t.timeout(120_000)
   const { code, text } = await conformPeer(forgetful, '--only', 'BROADCAST-24')
   t.is(code, 1, text)
-  t.regex(text, /^MUST BROADCAST-24, BROADCAST-12: an epoch is on disk before it is accepted$/m)
+  t.regex(text, /^MUST BROADCAST-(24|12): an epoch is on disk before it is accepted$/m)
   t.regex(text, /found {4}after a crash its accepted epoch is 0/)
   t.regex(text, /not conformant\. 1 case passed, 1 failed/)
 })
@@ -86,7 +86,7 @@ test.serial('a generated schedule finds a server that does not store the accepte
   const flags = ['--walk', '1', '--seed', '2', '--shorten', '0']
   const { code, text } = await conformPeer(forgetful, ...flags)
   t.is(code, 1, text)
-  t.regex(text, /^MUST schedule 1 of seed 2$/m)
+  t.regex(text, /^MUST [A-Z]+-\d+: schedule 1 of seed 2$/m)
   t.regex(text, /FOLLOWERINFO accepted \d/)
 })
 

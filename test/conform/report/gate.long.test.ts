@@ -44,7 +44,8 @@ test.serial('shards and their merge fail for what the baseline lacks', async (t)
   const server = await mutatedServer(t, truncIgnored)
   const only = ['--only', cutting]
   const merged = async (earlier: string) => {
-    const baseline = temporaryFile(t, 'baseline.json', (await conformPeer(earlier, ...only, '--json')).text)
+    const baseline = join(temporaryFolder(t), 'baseline.txt')
+    await conformPeer(earlier, ...only, '--baseline', baseline, '--update', '--repeat', '2')
     const parts = join(temporaryFolder(t), 'parts')
     for (const shard of ['1/2', '2/2'])
       await conformPeer(server, ...only, '--baseline', baseline, '--shard', shard, '--report', parts)
@@ -61,11 +62,10 @@ test('--all has one report for its suites, which is their baseline too', async (
   const { results } = JSON.parse(text) as JsonReport
   t.deepEqual([...new Set(results.map(({ suite }) => suite))], ['server', 'ensemble', 'peer'])
   const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
-  t.regex(
-    (await conformPeer(zoospec, '--only', 'identities', ...baseline)).text,
-    /^(since the baseline: .* not in this run\n)?tested against.*\n.*: conformant\./,
-  )
-  await t.throwsAsync(runConform(...all('two-trees'), ...baseline), { message: /but none of real/ })
+  t.regex((await conformPeer(zoospec, '--only', 'identities', ...baseline)).text, /^.*: conformant\./)
+  await t.throwsAsync(runConform(...all('two-trees'), ...baseline), {
+    message: /no results of the suite "real"/,
+  })
 })
 
 test('the lines of --real --json are a baseline of --all', async (t) => {
@@ -75,7 +75,7 @@ test('the lines of --real --json are a baseline of --all', async (t) => {
   )
   const failed = text.replace('"broken":null', '"broken":{"rule":"BROADCAST-74","found":"two trees"}')
   const found = await runConform(...all('two-trees'), '--baseline', temporaryFile(t, 'baseline.json', failed))
-  t.regex(found.text, /^since the baseline: .*1 more case passed[^]*: conformant\. 1 case passed/)
+  t.regex(found.text, /^now passing.*\n +real case two-trees[^]*: conformant\. 1 case passed/)
 })
 
 test('--all is incomplete after Ctrl-C, or if the command starts no server', async (t) => {

@@ -20,12 +20,12 @@ interface ProxyFault extends Faults {
   readonly id: string
 }
 
-export type Fault = Mutant | ProxyFault
+type Fault = Mutant | ProxyFault
 
 const isMutant = (fault: Fault): fault is Mutant => 'find' in fault
 const errorOf = (frame: Buffer): number => frame.readInt32BE(12)
 
-export const mutantFaults: readonly Mutant[] = [...treeMutants, ...aclMutants, ...watcherMutants].filter(
+const mutantFaults: readonly Mutant[] = [...treeMutants, ...aclMutants, ...watcherMutants].filter(
   (each) => asClientsSee(each).survives === undefined,
 )
 
@@ -72,7 +72,7 @@ export function generateFaults(random: Random): readonly Fault[] {
 }
 
 /** Two mutants can't patch the same code. */
-export function canCombine(faults: readonly Fault[]): boolean {
+function canCombine(faults: readonly Fault[]): boolean {
   const mutants = faults.filter(isMutant)
   try {
     for (const file of new Set(mutants.map(builtFile))) {

@@ -1,4 +1,4 @@
-/** A server with a mistake passes against its own baseline, however the races of the cases end. */
+/** A server with a mistake passes against its own baseline, also in the cases with races. */
 import test, { type ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
 import { conformArguments } from '../../support/conform-cases.js'
@@ -28,19 +28,15 @@ async function startMutant(t: ExecutionContext, id: string) {
   const server = await startServer({ config: { maxClientCnxns: 0 } })
   t.teardown(() => server.stop())
   const { port } = server
-  const run = async (cases: readonly Case[]) =>
-    (await runSuite({ host: '127.0.0.1', port }, cases, { replyTimeout: 60_000, destructive: true })).results
+  const run = async (cases: readonly Case[], raceRounds = 1) =>
+    (
+      await runSuite({ host: '127.0.0.1', port }, cases, {
+        replyTimeout: 60_000,
+        destructive: true,
+        raceRounds,
+      })
+    ).results
   return { port, run }
-}
-
-/** In one process races tend to end alike. This forces another outcome: the first requests of each step are served as they are listed. */
-function withHeadStart(of: Case, count: number): Case {
-  const steps = of.steps.flatMap((step) =>
-    [...step.commands.slice(0, count).map((each) => [each]), step.commands.slice(count)]
-      .filter((commands) => commands.length > 0)
-      .map((commands) => ({ ...step, commands })),
-  )
-  return of.isGenerated === true ? { ...of, steps } : of
 }
 
 const others = [
@@ -56,15 +52,11 @@ for (const [declare, id] of [
 ])
   declare(`${id} passes against its own baseline five times`, async (t) => {
     const { run } = await startMutant(t, id)
-    const first = await run([...ofTree, ...races])
+    const first = await run([...ofTree, ...races], 10)
     t.is(report(first, [], inServer).code, 1)
     const args = baseline(t, first, inServer)
     for (let times = 0; times < 5; times++) {
-      const { code, text } = report(
-        await run(races.map((each) => withHeadStart(each, 3 * times))),
-        args,
-        inServer,
-      )
+      const { code, text } = report(await run(races), args, inServer)
       t.is(code, 0, text)
     }
   })
@@ -89,7 +81,11 @@ test.serial('random programs continue after a failure that the baseline knows', 
   const [, file] = baseline(t, await run(parsed.cases), inServer)
   const { results } = await runOnTarget(
     { ...parsed, random: { seed: 1, milliseconds: 3000 } },
-    { ...inServer, ended: () => {}, baseline: baselineOf([file!], ['server']) },
+    {
+      ...inServer,
+      ended: () => {},
+      baseline: baselineOf({ baseline: [file!], update: false }, { server: parsed.cases }),
+    },
   )
   t.regex(results.at(-1)!.case.name, /random program/)
   t.not(results.at(-1)!.deviation?.code, 'wrong-sequence-number')

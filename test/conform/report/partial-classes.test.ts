@@ -16,6 +16,8 @@ import { kept } from '../../support/output.js'
 import { onPosix } from '../../support/skips.js'
 import { runConform } from '../suite/run-conform.js'
 import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
+import { notOffered, unsuitable } from '../../../src/conform/suite/skip.js'
+import { findMissingFeatures } from '../../../src/conform/suite/missing-features.js'
 
 const server = { suite: 'server' } as const
 const passed = passes('TREE-41: essential')
@@ -79,41 +81,30 @@ test('any unjudged case limits its class, except a generated one and one that ne
   t.is(verdictWith(isSkipped('combination 0001 x', 'no observer')), 'conformant')
 })
 
-test('a missing Essential feature is a problem that fails no default run', (t) => {
-  const results = [
+test('a missing Essential feature fails a run, unless --without or the baseline names it', (t) => {
+  const cases = [
     passed,
-    isSkipped('TREE-86: x', 'the server does not offer containers'),
-    isSkipped('TREE-32: x', 'the server does not offer ttl'),
+    isSkipped('TREE-86: x', notOffered(['containers'])),
+    isSkipped('TREE-32: x', notOffered(['ttl'])),
   ]
-  const html = temporaryFile(t, 'report.html', '')
-  const { code, text } = report(results, ['--html', html], { ...server, without: ['ttl'] })
-  t.is(code, 0)
-  t.regex(text, /missing features \(containers\) prevented 1\n/)
-  const details = report(results, ['--details'], { ...server, without: ['ttl'] }).text
-  t.regex(
-    details,
-    /missing containers, which the server lacks \(1 case\)\n.*\n +missing ttl .*: omit --without/,
-  )
-  t.regex(readFileSync(html, 'utf8'), /<td>the server does not offer containers</)
+  const results = [...findMissingFeatures(cases, []), ...cases]
+  const { code, text } = report(results, ['--details'], { ...server, without: ['ttl'] })
+  t.is(code, 1)
+  t.regex(text, /^not conformant: the server does not offer containers \(TREE-86\)[^]*--without containers/)
+  t.regex(text, /missing containers, which the server lacks \(1 case\)\n.*\n +missing ttl .*: omit --without/)
   t.like(JSON.parse(report(results, ['--json'], server).text), {
-    problems: [{ feature: 'containers', class: 'Essential', rule: 'TREE-86', standing: 'tolerated' }],
+    problems: [{ feature: 'containers', class: 'Essential', rule: 'TREE-86', standing: 'failing' }],
   })
-})
-
-test('--class essential fails for a missing feature, unless --without or a baseline accepts that', (t) => {
-  const results = [passed, isSkipped('TREE-86: x', 'the server does not offer containers')]
-  const run = { ...server, isOfEssential: true }
-  t.is(report(results, [], run).code, 1)
-  t.like(JSON.parse(report(results, ['--json'], run).text), { problems: [{ standing: 'failing' }] })
-  t.is(report(results, [], { ...run, without: ['containers'] }).code, 0)
-  t.is(report(results, baseline(t, results, server), run).code, 0)
+  t.deepEqual(findMissingFeatures(cases, ['containers']), [])
+  t.is(report(results, baseline(t, results, server), server).code, 0)
+  t.is(report(results, baseline(t, [passed], server), server).code, 1)
 })
 
 test("an ensemble completes Essential without a single server's pauses, but not without its own", (t) => {
   const verdictWithout = (title: string) => {
     const one = skipped(
       readCases().find(({ name }) => name.includes(title))!,
-      'no pause',
+      unsuitable('no pause'),
     )
     return parseClasses(report([passed, one], ['--json'], { suite: 'ensemble' }).text)[0]!.verdict
   }

@@ -82,6 +82,7 @@ test('a new failure leads the page with its suite, and does not join a known one
   t.regex(top, /<h1 class="bad">Failed: not conformant, 1 new problem</)
   t.regex(top, /<h3>TREE-58.*\n<p><span class="suite">peer</)
   t.notRegex(top, /TREE-49/)
+  t.regex(html, /else <code>BadVersion<\/code>/)
   t.regex(html, /<details><summary>Known from the baseline: 1 problem.*\n.*TREE-49/)
 })
 
@@ -91,7 +92,7 @@ test('a run that passes with waivers is not red, and its command is no headline'
   })
   t.regex(text, /^conformant with deviations: no new failures; 1 waived\n/)
   t.regex(text, /\njava … QuorumPeerMain: conformant with deviations\. 1 case passed, 1 failed, 0 skipped/)
-  t.regex(top, /<h1 class="good">Passed/)
+  t.regex(top, /<h1 class="good">Conformant/)
   t.notRegex(top, /some\.jar|Failed/)
   t.notRegex(html, /class="(bad|failing)"|<b>/)
 })

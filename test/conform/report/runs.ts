@@ -8,14 +8,16 @@ import { parseArguments } from '../../../src/cli/arguments/syntax.js'
 import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
 import { headingOf, rulesOf } from '../../../src/conform/suite/scripted-cases.js'
 import { type Result, skipped } from '../../../src/conform/suite/result.js'
-import { temporaryFile } from '../../support/folders.js'
+import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
+import { type Skip, unsuitable } from '../../../src/conform/suite/skip.js'
+import { join } from 'node:path'
 
 const caseOf = (name: string) => headingOf({ name, rules: rulesOf(name), file: 'own.txt' })
 
 export const passes = (name: string, more: Partial<Result> = {}): Result => ({
   case: caseOf(name),
-  outcome: 'kept',
+  outcome: 'passed',
   transcript: [],
   decided: [],
   seconds: 0,
@@ -24,17 +26,22 @@ export const passes = (name: string, more: Partial<Result> = {}): Result => ({
 
 export const fails = (name: string, why = 'it is wrong', more: Partial<Deviation> = {}): Result =>
   passes(name, {
-    outcome: 'broken',
+    outcome: 'failed',
     transcript: ['> a request'],
     deviation: { rule: rulesOf(name)[0]!, why, allowed: [], line: undefined, ...more },
   })
 
-export const isSkipped = (name: string, why: string): Result => skipped(caseOf(name), why)
+export const isSkipped = (name: string, why: string | Skip): Result =>
+  skipped(caseOf(name), typeof why === 'string' ? unsuitable(why) : why)
 
 export function report(results: readonly Result[], args: readonly string[] = [], more: Partial<Run> = {}) {
   const { flags } = parseArguments(syntax, args)
   const { suite = 'peer' } = more
-  const validating = { suite, waivers: waiversOf(flags.waive), baseline: baselineOf(flags.baseline, [suite]) }
+  const validating = {
+    suite,
+    waivers: waiversOf(flags.waive),
+    baseline: baselineOf(flags, { [suite]: results.map((each) => each.case) }),
+  }
   const output = kept()
   const code = printReport(
     { subject: 'it', target: {}, results, seconds: 1, ...validating, ...more },
@@ -45,7 +52,14 @@ export function report(results: readonly Result[], args: readonly string[] = [],
 }
 
 /** The arguments that make these results the baseline. */
-export const baseline = (t: ExecutionContext, results: readonly Result[], more: Partial<Run> = {}) => [
+export function baseline(t: ExecutionContext, results: readonly Result[], more: Partial<Run> = {}): string[] {
+  const args = ['--baseline', join(temporaryFolder(t), 'baseline.txt')]
+  report(results, [...args, '--update'], more)
+  return args
+}
+
+/** The same with the JSON report, as earlier versions did it. */
+export const jsonBaseline = (t: ExecutionContext, results: readonly Result[], more: Partial<Run> = {}) => [
   '--baseline',
   temporaryFile(t, 'baseline.json', report(results, ['--json'], more).text),
 ]

@@ -16,6 +16,7 @@ import { startFaultyServer } from '../../support/faulty-server.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { inGate } from '../../support/skips.js'
 import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
+import { notOffered, notReached } from '../../../src/conform/suite/skip.js'
 
 const server = { suite: 'server' } as const
 const run = (results: readonly Result[], ...args: string[]) => report(results, args, server)
@@ -24,7 +25,7 @@ const pzxid = (isDetail: boolean) =>
   fails('TREE-20: a Stat', 'x', { code: 'wrong-field stat pzxid', cause: 'wrong pzxid', isDetail })
 const expiry = { rule: 'SERVICE-56', code: 'never-expires', cause: 'no expiry' }
 const immortal = fails('SERVICE-56: an end', 'x', expiry)
-const prevented = isSkipped('TREE-85: later', 'not reached: no expiry')
+const prevented = isSkipped('TREE-85: later', notReached('no expiry'))
 
 test('a class has its own verdict, which needs its cases to be judged, and Exact presumes Essential', (t) => {
   const verdicts = (one: Result) =>
@@ -32,10 +33,7 @@ test('a class has its own verdict, which needs its cases to be judged, and Exact
   t.deepEqual(verdicts(pzxid(true)), ['conformant', 'not conformant'])
   t.deepEqual(verdicts(pzxid(false)), ['incomplete', 'not conformant'])
   t.deepEqual(verdicts(immortal), ['not conformant', 'not conformant'])
-  t.deepEqual(verdicts(isSkipped('TREE-80: x', 'the server does not offer multi')), [
-    'incomplete',
-    'incomplete',
-  ])
+  t.deepEqual(verdicts(isSkipped('TREE-80: x', notOffered(['multi']))), ['incomplete', 'incomplete'])
 })
 
 test('an Essential problem comes first with its consequence, and a report quotes only the violated clause', (t) => {
@@ -43,14 +41,14 @@ test('an Essential problem comes first with its consequence, and a report quotes
   t.regex(text, /^not conformant: no expiry/)
   t.regex(
     text,
-    /\nEssential +SERVICE-56 +no expiry: dead clients keep their locks\nExact +TREE-20b +wrong pzxid\n/,
+    /\nEssential +SERVICE-56 +no expiry: dead clients keep their locks\nExact +TREE-20 +wrong pzxid\n/,
   )
   t.regex(text, /rule +TREE-20: \(b\) Its pzxid/)
 })
 
 test('a problem without a known consequence states none', (t) => {
   const race = [fails('ACL-61: a race', 'x', { code: 'other', cause: 'an old ACL' })]
-  t.regex(run(race).text, /\nEssential +ACL-61a +an old ACL\n/)
+  t.regex(run(race).text, /\nEssential +ACL-61 +an old ACL\n/)
   t.like(JSON.parse(run(race, '--json').text), { problems: [{ consequence: '' }] })
 })
 
@@ -72,7 +70,7 @@ test('all formats have the same counts', (t) => {
 test('a finding of Apache is labelled, and fails the run unless the printed flag is given', (t) => {
   const results = (code: string) => [...passed, fails('ACL-61: a race', 'x', { code })]
   const { code, text } = run(results('pending-acl-ignored'))
-  t.regex(text, /ACL-61b .* \(known\)/)
+  t.regex(text, /Exact +ACL-61 .* \(known\)/)
   t.deepEqual(
     [code, run(results('pending-acl-ignored'), ...text.match(/--waive \S+/)![0].split(' ')).code],
     [1, 0],
@@ -93,11 +91,7 @@ test('a lost server fails a run, though the baseline has no such case', (t) => {
 })
 
 test('the reasons of skips take five lines', (t) => {
-  const reasons = [
-    ...'abcdef'.split(''),
-    'the server does not offer ttl',
-    'the server does not offer sasl, ttl',
-  ]
+  const reasons = [...'abcdef'.split(''), notOffered(['ttl']), notOffered(['sasl', 'ttl'])]
   const { text } = run(reasons.map((why) => isSkipped('TREE-41: x', why)))
   t.regex(text, /2 cases skipped: .* offer ttl, sasl\n(1 case.*\n){3}3 cases skipped: 3 other reasons/)
 })

@@ -1,16 +1,17 @@
 /** Baselines on servers that crash, are late or fail at times. */
 // runner: large
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import anyTest, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
-import { temporaryFile } from '../../support/folders.js'
+import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { runConform } from '../suite/run-conform.js'
 
 const test = anyTest.serial
 
 interface JsonReport {
   readonly behaviours: unknown
-  readonly intermittent: readonly { readonly code: string }[]
   readonly results: readonly { readonly name: string; readonly outcome: string; readonly code?: string }[]
 }
 
@@ -22,6 +23,8 @@ async function conform(t: ExecutionContext, faults: Faults, ...args: string[]) {
   const json = () => JSON.parse(text) as JsonReport
   return { code, text, json, saved: ['--baseline', temporaryFile(t, 'baseline.json', text)] }
 }
+
+const newBaseline = (t: ExecutionContext) => ['--baseline', join(temporaryFolder(t), 'baseline.txt')]
 
 const ownCases = (t: ExecutionContext, ...bodies: string[]) => [
   '--case',
@@ -50,18 +53,68 @@ test('--repeat records a failure that comes and goes', async (t) => {
         frame.writeInt32BE(ErrorCode.NoNode, 12)
       ),
   })
-  const before = await conform(t, failingOnce('/one'), ...cases, '--repeat', '2', '--json')
-  t.like(before.json(), { intermittent: [{ code: 'wrong-error create NoNode Ok' }] })
-  t.is((await conform(t, failingOnce('/two'), ...cases, ...before.saved)).code, 0)
+  const file = newBaseline(t)
+  t.is((await conform(t, failingOnce('/one'), ...cases, ...file, '--repeat', '2', '--update')).code, 0)
+  t.regex(readFileSync(file[1]!, 'utf8'), /^server case case 0 = flaky\n$/m)
+  t.is((await conform(t, failingOnce('/one'), ...cases, ...file)).code, 0)
+  t.is((await conform(t, failingOnce('/two'), ...cases, ...file)).code, 1)
 })
 
-test('a late notification has one code however late it is, and a lost one is a regression', async (t) => {
+test('a late notification has one code however late it is', async (t) => {
   const cases = ownCases(t, 'a: create /x\na: getData /x watch\nb: delete /x\nb: exists /x')
-  const before = await conform(t, { late: { notification: 500 } }, ...cases, '--json')
-  t.like(before.json().results, [{ code: 'notification-late', isDetail: true }])
-  t.is((await conform(t, { late: { notification: 5 } }, ...cases, ...before.saved)).code, 0)
-  const losing: Faults = { drops: (frame, op) => op === 'notification' && frame.includes('/x') }
-  t.is((await conform(t, losing, ...cases, ...before.saved)).code, 1)
+  const { json } = await conform(t, { late: { notification: 500 } }, ...cases, '--json')
+  t.like(json().results, [{ code: 'notification-late', isDetail: true }])
+})
+
+test('SERVICE-47: a surplus notification fails its case even if it arrives after the last reply', async (t) => {
+  const cases = ownCases(t, 'a: create /x\na: getData /x\nb: setData /x data=1')
+  const late: Faults = { late: { notification: 300 } }
+  t.is((await conform(t, late, ...cases)).code, 0)
+  const alterRequest: Faults['alterRequest'] = (frame, op) =>
+    void (op === 'getData' && frame.fill(1, frame.length - 1))
+  t.regex((await conform(t, { ...late, alterRequest }, ...cases)).text, /^not conformant/)
+})
+
+test('a server without a minimum timeout passes, and a lost handshake is not recorded as a minimum', async (t) => {
+  const config = { tickTime: 1, minSessionTimeout: 1, maxSessionTimeout: 60_000 }
+  const cases = ownCases(t, 'a: connect timeout=1\nwait 300\na: create /x')
+  const granting = await conform(t, { config }, ...cases, '--json')
+  t.is(granting.code, 0, granting.text)
+  t.like(granting.json().behaviours, { server: { minSessionTimeout: 1 } })
+  const drops: Faults['drops'] = (frame, op) => op === 'connect' && frame.readInt32BE(4) === 1
+  const losing = await conform(t, { config, drops }, ...cases, '--reply-timeout', '3', '--json')
+  t.like(losing.json().behaviours, { server: { minSessionTimeout: undefined, maxSessionTimeout: 60_000 } })
+})
+
+test('a frame limit that has fallen is a regression', async (t) => {
+  const args = [...ownCases(t, 'a: create /x data=1 frame=max'), ...newBaseline(t)]
+  await conform(t, {}, ...args, '--update')
+  const { code, text } = await conform(t, { config: { 'jute.maxbuffer': 4096 } }, ...args)
+  t.is(code, 1)
+  t.regex(text, /maxBuffer \(WIRE-16\): 1048575 in the baseline, 4096 now/)
+})
+
+test('all valid requests run before a malformed one can stop the server', async (t) => {
+  const faults: Faults = { endsAt: (op, record) => op === 'getData' && record.length < 5 }
+  const only = ['SERVICE-39', 'a Stat has 68 bytes', 'a path has 40 names'].flatMap((text) => [
+    '--only',
+    text,
+  ])
+  const { results } = (await conform(t, faults, ...only, '--reply-timeout', '3', '--json')).json()
+  t.true(results.some(({ code }) => code?.includes('down')))
+  t.like(
+    results.filter(({ name }) => /68 bytes|40 names/.test(name)),
+    [{ outcome: 'kept' }, { outcome: 'kept' }],
+  )
+})
+
+test('the title of a problem names the request that has failed, also if it was sent with the handshake', async (t) => {
+  const alter: Faults['alter'] = (frame, op) =>
+    op === 'sync' && /\/[ab]$/.test(frame.toString('latin1'))
+      ? void frame.writeInt32BE(ErrorCode.NoNode, 12)
+      : frame
+  const { text } = await conform(t, { alter }, '--only', 'requests after a handshake wait for its reply')
+  t.regex(text, /^not conformant: sync fails with NoNode/)
 })
 
 test('each wrong outcome of a multi has its own code, and a failure in the header is not called a wrong failure', async (t) => {

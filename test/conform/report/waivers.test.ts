@@ -8,6 +8,7 @@ import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { UntestedParts } from '../../../src/conform/suite/report/not-tested.js'
 import { skipped, titleOf } from '../../../src/conform/suite/result.js'
 import { fails, passes, report, waive } from './runs.js'
+import { notOffered } from '../../../src/conform/suite/skip.js'
 
 const [one, two] = [fails('BROADCAST-41: the log’s end: cut'), fails('BROADCAST-41: TRUNC')]
 
@@ -103,7 +104,7 @@ test('each waiver of 3.9.6 has a code, and each shipped one a reason', (t) => {
   for (const key of waiversOf('docs/waivers/apache-3.9.6.txt').keys()) t.regex(key, / as "/)
   for (const name of readdirSync('docs/waivers'))
     for (const reason of waiversOf(`docs/waivers/${name}`).values())
-      t.regex(reason, /^details withheld$|\(docs\/findings\.md#/)
+      t.regex(reason, /^details withheld$|\(docs\/deviations\.md#/)
 })
 
 test("Apache's waivers accept a late end of a session, and no early one", (t) => {
@@ -132,7 +133,7 @@ test('a green report fits on a screen, and --details shows what is waived', (t) 
 
 test('the report names the rules and features that no played case has tested', (t) => {
   const multi = readCases().find(({ name }) => name.includes('a crash during multis'))!
-  const results = [passes('TREE-49: played', { decided: ['TREE-50'] }), skipped(multi, 'not offered')]
+  const results = [passes('TREE-49: played', { decided: ['TREE-50'] }), skipped(multi, notOffered(['multi']))]
   const notTested = (suite: 'server' | 'client') =>
     (JSON.parse(report(results, ['--json'], { suite }).text) as { notTested: UntestedParts }).notTested
   const { rules, features, of } = notTested('server')

@@ -6,7 +6,7 @@ import { parseCases } from '../../../src/conform/suite/case-file.js'
 import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { baseline, fails, report } from './runs.js'
+import { baseline, fails, jsonBaseline, report } from './runs.js'
 
 function failing(mark: 'destructive' | '', more: Partial<Deviation> = {}): Result {
   const [of] = parseCases(`# TREE-49: a case\n${mark}\na: create /sent\na: delete /sent`, 'own.txt')
@@ -32,12 +32,8 @@ test('no upload has the requests of any other case that has stopped the server',
   for (const text of uploads(t, failing('', { rule: 'WIRE-44' }))) t.notRegex(text, / \/sent/)
 })
 
-test('a baseline without details accepts a failure of the same step, but not of an earlier one', (t) => {
-  const args = baseline(t, [failing('destructive', { line: 4 })])
-  const codes = [{ line: 4 }, { line: 4, code: 'other' }, { line: 3 }].map(
-    (more) => report([failing('destructive', more)], args).code,
-  )
-  t.deepEqual(codes, [0, 0, 1])
+test('a report without details is still a baseline', (t) => {
+  t.is(report([failing('destructive')], jsonBaseline(t, [failing('destructive')])).code, 0)
 })
 
 test('a failure without details keeps its level', (t) => {

@@ -75,7 +75,7 @@ test.serial('random programs find the mistake too, and are shortened', async (t)
   const result = await visitTarget(address, {}, (visit) =>
     runRandomPrograms(visit, { seed: 1, milliseconds: 60_000 }),
   )
-  t.is(result.outcome, 'broken')
+  t.is(result.outcome, 'failed')
   t.regex(result.deviation!.why, /NoNode instead of BadVersion/)
   const lines = result.case.steps.flatMap(({ text }) => text)
   t.true(lines.length <= 8, lines.join('\n'))
@@ -87,7 +87,7 @@ test.serial('random programs continue after a waived deviation', async (t) => {
   const result = await visitTarget(address, {}, (visit) =>
     runRandomPrograms(visit, { seed: 1, milliseconds: 3000, waivers }),
   )
-  t.is(result.outcome, 'kept')
+  t.is(result.outcome, 'passed')
 })
 
 test.serial('without a played case there is no verdict and no success', async (t) => {
@@ -115,12 +115,12 @@ test.serial('an unreadable file of cases is reported with line and reason', (t) 
 })
 
 test.serial(
-  'SESSION-62: a server that leaves connections open is reported, and does not delay the suite',
+  'SERVICE-57: a server that leaves connections open is reported, and does not delay the suite',
   async (t) => {
     await using proxy = await startAlteringProxy((await server).port, () => {}, false)
     const flags = ['--only', 'closeSession is answered', '--reply-timeout', '1']
     const { code, text } = await runConform(`${proxy.port}`, ...flags)
     t.is(code, 1)
-    t.regex(text, /MUST SESSION-62/)
+    t.regex(text, /MUST SERVICE-57/)
   },
 )

@@ -41,7 +41,7 @@ const results = () => (running ??= run())
 
 test('every case passes, including destructive ones', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await results())
-    t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
+    t.is(outcome, 'passed', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })
 
 test('one of each case’s rules decides a step of the spec', async (t) => {

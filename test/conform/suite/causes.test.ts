@@ -23,7 +23,7 @@ function broken(rule: string, deviation: Partial<Deviation>): Result {
   const { line } = of.steps[0]!
   return {
     case: of,
-    outcome: 'broken',
+    outcome: 'failed',
     transcript: ['> create /x'],
     decided: [],
     seconds: 0,
@@ -115,7 +115,7 @@ test('JSON has the causes and all results', (t) => {
 })
 
 test('an unused waiver is reported, unless its cases were not played', (t) => {
-  const kept: Result = { ...results[1]!, outcome: 'kept' }
+  const kept: Result = { ...results[1]!, outcome: 'passed' }
   delete (kept as { deviation?: Deviation }).deviation
   const waivers = new Map([
     ['TREE-49', 'once'],

@@ -32,7 +32,7 @@ test('SESSION-62: only a later write may be notified after the reply to closeSes
     { cases: [program!], replyTimeout: 60_000 },
     async ({ run }) => {
       distance = 1n
-      t.is((await run(program!)).outcome, 'kept')
+      t.is((await run(program!)).outcome, 'passed')
       distance = 0n
       t.is((await run(program!)).deviation?.rule, 'SERVICE-47')
     },

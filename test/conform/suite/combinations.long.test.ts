@@ -44,7 +44,7 @@ const having = (all: readonly Case[], ...values: readonly string[]) =>
 
 const failures = (results: readonly Result[]) =>
   results.flatMap(({ case: { name }, outcome, why, deviation }) =>
-    outcome === 'kept' ? [] : `${name}: ${why ?? deviation!.why}`,
+    outcome === 'passed' ? [] : `${name}: ${why ?? deviation!.why}`,
   )
 
 for (const [declare, origin] of rotate(test.serial, dimensions.origin, 3))
@@ -85,7 +85,7 @@ test.serial(
     t.deepEqual(
       results.map(({ outcome, why }) => why ?? outcome),
       [
-        'kept',
+        'passed',
         'no server answers srvr with "Mode: observer"',
         'the server ignores localSessionsEnabled in zoo.cfg',
       ],
@@ -101,7 +101,7 @@ atNight(test.serial)('an observer that runs without serving fails its combinatio
   )
   t.deepEqual(
     results.map(({ outcome }) => outcome),
-    ['kept', 'broken'],
+    ['passed', 'failed'],
   )
 })
 

@@ -19,7 +19,6 @@ import {
   type Value,
 } from '../../../src/conform/suite/combinations/dimensions.js'
 import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'
-import { skipped } from '../../../src/conform/suite/result.js'
 import { visitTarget } from '../../../src/conform/suite/visit-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { sampleOf, seed } from '../../support/runs.js'
@@ -112,7 +111,7 @@ test.serial(
           /"err":(-\d{3})/.exec(reply)?.[1] ?? /zxid \w+, (\w+)/.exec(reply)![1]!
         const name = failure === 'none' ? 'Ok' : failure === 'a later part' ? 'NoNode' : failure
         const message = [each.name, ...untilSurvey].join('\n')
-        t.is(outcome, 'kept', message)
+        t.is(outcome, 'passed', message)
         t.true([name, String(ErrorCode[name])].includes(errorOf(replies.at(-1)!)), message)
         if (pendingFrom === 'the pipeline')
           t.is(errorOf(replies.at(-1 - pending.requests.length)!), 'Ok', message)
@@ -170,28 +169,28 @@ test('the report gives the share of the pairs that ran, and names the values and
   )
 })
 
-test('a skipped combination is worse than a baseline only if it ran there', (t) => {
+test('a baseline has a line for each combination that fails', (t) => {
   const server = { suite: 'server' } as const
-  const flags = baseline(t, [passes('', { case: running[0]! })], server)
-  const codes = running
-    .slice(0, 2)
-    .map((each) => report([passes('TREE-49: other'), skipped(each, 'a reason')], flags, server).code)
-  t.deepEqual(codes, [1, 0])
+  const failures = running.slice(0, 2).map((each) => ({ ...fails('TREE-49: x'), case: each }))
+  const flags = baseline(t, [failures[0]!], server)
+  t.deepEqual(
+    failures.map((each) => report([each], flags, server).code),
+    [0, 1],
+  )
 })
 
-test('only their own words select combinations, and so do the titles of the programs that they replace', (t) => {
+test('only their own words select combinations', (t) => {
   const count = (...flags: string[]) =>
     conformArguments(['2181', ...flags]).cases.filter(({ combination }) => combination).length
   t.deepEqual(
     [
       count(),
-      count('--only', 'each other, program 3'),
       count('--only', 'combination 0417'),
       count('--only', 'delete'),
       count('--only', 'combination 0417', '--only', 'delete', '--only', 'combination 0418'),
       count('--except', 'combination'),
     ],
-    [running.length, running.length, 1, 0, 2, 0],
+    [running.length, 1, 0, 2, 0],
   )
 })
 

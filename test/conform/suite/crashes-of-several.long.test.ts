@@ -21,7 +21,7 @@ async function isKept(t: ExecutionContext, each: Case): Promise<void> {
   const control = await Members.serving(t, 3)
   const { results } = await runSuite(control.addresses, [each], { control, replyTimeout: 60_000 })
   const { outcome, deviation, why, transcript, decided } = results[0]!
-  t.is(outcome, 'kept', `${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
+  t.is(outcome, 'passed', `${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
   if (each.kind !== 'crashes')
     t.true(
       each.rules.some((id) => decided.includes(id)),

@@ -27,12 +27,12 @@ async function run(forceSync: boolean): Promise<readonly Result[]> {
 
 inGate(test)('zoospec loses no acknowledged write in a crash, and no part of a write', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await run(true))
-    t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
+    t.is(outcome, 'passed', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })
 
 test('a server that replies before a write is on disk is not conformant', async (t) => {
   const [result] = await run(false)
-  t.is(result?.outcome, 'broken')
+  t.is(result?.outcome, 'failed')
   t.is(result?.deviation?.rule, 'SERVICE-70')
   t.regex(result?.deviation?.why ?? '', /was answered with zxid 0x\w+, and is missing after the crash/)
 })

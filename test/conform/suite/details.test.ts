@@ -6,8 +6,7 @@ import { parseProgram } from '../../../src/conform/suite/case-file.js'
 import { findingsOf, type Result } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
-import { temporaryFile } from '../../support/folders.js'
-import { baseline, passes, report, waive } from '../report/runs.js'
+import { passes, report, waive } from '../report/runs.js'
 
 type Alter = (frame: Buffer, op: string) => unknown
 
@@ -71,7 +70,7 @@ test.serial(
   },
 )
 
-test.serial('the waiver or the baseline of a detail hides no later failure', async (t) => {
+test.serial('the waiver of a detail hides no later failure', async (t) => {
   const both = await run(t, wrongAversion)
   const codeWith = (args: readonly string[]) => report([both, passes('TREE-41: other')], args).code
   const printed = report([both]).text.match(/(?<=^ +to waive ).*/gm)!
@@ -79,12 +78,4 @@ test.serial('the waiver or the baseline of a detail hides no later failure', asy
     [...printed, printed.join('\n')].map((lines) => codeWith(waive(t, lines))),
     [1, 1, 0],
   )
-  const first = { ...both, further: [] }
-  t.deepEqual(
-    [first, both].map((before) => codeWith(baseline(t, [before]))),
-    [1, 0],
-  )
-  // Such a report is of a release that ended each case at its first failure.
-  const earlier = report([first], ['--json']).text.replace('"further"', '"unknown"')
-  t.is(codeWith(['--baseline', temporaryFile(t, 'earlier.json', earlier)]), 0)
 })

@@ -40,7 +40,7 @@ test('only one case fails if the server can be restarted', async (t) => {
   })
   t.deepEqual(
     results.map(({ outcome }) => outcome),
-    ['kept', 'broken', 'kept'],
+    ['passed', 'failed', 'passed'],
   )
   t.is(results[1]!.deviation!.why, 'the server went down during this case')
   t.is(results[1]!.deviation!.cause, 'the server went down at setData')
@@ -56,7 +56,7 @@ test('a crash that does not recur fails the run, and is recorded with the runnin
   const programs = cases.map((each) => ({ ...each, isGenerated: true }))
   const { faults, results } = await runSuite({ host: '127.0.0.1', port: server.port }, programs, options)
   t.like(faults, [{ deviation: { rule: 'WIRE-44', code: 'down unknown' } }])
-  t.true(results.every(({ outcome }) => outcome === 'kept'))
+  t.true(results.every(({ outcome }) => outcome === 'passed'))
   t.deepEqual(
     outages.map((each) => [each.text, each.cases.includes(programs[1]!)]),
     [['went down', true]],
@@ -70,7 +70,7 @@ test('a server that stays down is reported with the running cases', async (t) =>
     replyTimeout: 1000,
     atOnce: 1,
   })
-  t.is(results[0]!.outcome, 'kept')
+  t.is(results[0]!.outcome, 'passed')
   t.regex(results[1]!.deviation!.why, /the server went down during this case/)
   t.is(results[2]!.why, 'not reached: the server went down')
 })
@@ -99,7 +99,7 @@ test('an interruption during the cases reports the played ones and cleans up', a
   const { results } = await t.throwsAsync(run, { instanceOf: Interrupted })
   t.deepEqual(
     results.map(({ outcome }) => outcome),
-    ['kept', ...Array.from({ length: 5 }, () => 'skipped')],
+    ['passed', ...Array.from({ length: 5 }, () => 'skipped')],
   )
   const client = await connectClient(address)
   const { result } = await client.request({ op: 'getChildren', path: '/', watch: false })
@@ -147,7 +147,7 @@ inGate(test)('unusual requests come last, and none of several running cases is b
   const racing = ['a: exists deadly', 'a: getData deadly'].map((line) => `${line}\n  b: exists /`)
   const programs = [...racing, 'a: create /x', 'a: create2 /x']
   const text = await reportOn(t, isDeadly, programs, '--at-once=2')
-  t.deepEqual(text.match(/^MUST.*/gm), ['MUST WIRE-44: the server keeps serving'])
+  t.deepEqual(text.match(/^MUST.*/gm), ['MUST WIRE-44: the server went down'])
   t.regex(text, /in flight .*\n +TREE-41: case 0\n +TREE-41: case 1\n/)
   t.regex(text, /isolates the case.*\n +npx zoospec conform \d+ --case .* 5 --at-once 1\n/)
   t.regex(text, /not conformant\. 2 cases passed, 1 failed, 2 not reached/)

@@ -68,7 +68,7 @@ test.serial('a reset of a connection that should stay open fails the case', asyn
       parse(create, read),
       once(isRead, () => 'reset'),
     ),
-    { outcome: 'broken' },
+    { outcome: 'failed' },
   )
 })
 
@@ -81,7 +81,7 @@ test.serial('a slow start excuses no failure if the session has survived', async
     'a: connect session=a timeout=1',
     read,
   )
-  t.like(await run(t, cases, once(isRead, corrupt), shortTimeout), { outcome: 'broken' })
+  t.like(await run(t, cases, once(isRead, corrupt), shortTimeout), { outcome: 'failed' })
 })
 
 test.serial('a slow start excuses no end of a session whose client has returned', async (t) => {
@@ -90,12 +90,12 @@ test.serial('a slow start excuses no end of a session whose client has returned'
   let hasRead = false
   const isClose = (reply: Buffer) => (hasRead ||= isRead(reply)) && reply.readInt32BE(0) === 2
   const fail: Alter = (reply) => void reply.writeInt32BE(ErrorCode.SystemError, 12)
-  t.like(await run(t, cases, once(isClose, fail), shortTimeout), { outcome: 'broken' })
+  t.like(await run(t, cases, once(isClose, fail), shortTimeout), { outcome: 'failed' })
 })
 
 for (const [title, flags, outcome] of [
-  ['a session that a slow start has lost excuses no failure of another client', '', 'broken'],
-  ['a case is repeated if a slow start has lost a session with an ephemeral', ' mode=ephemeral', 'kept'],
+  ['a session that a slow start has lost excuses no failure of another client', '', 'failed'],
+  ['a case is repeated if a slow start has lost a session with an ephemeral', ' mode=ephemeral', 'passed'],
 ] as const)
   test.serial(title, async (t) => {
     const cases = parse(
@@ -135,11 +135,11 @@ test.serial(
       'a: disconnect',
       `a: connect session=a timeout=7777 server=${server}`,
     ]
-    t.like(await closeHandshakes(t, 1, 'a: connect timeout=7777'), { outcome: 'broken' })
-    t.like(await closeHandshakes(t, 1, ...renew(1)), { outcome: 'broken' })
-    t.like(await closeHandshakes(t, 2, ...renew(2)), { outcome: 'broken' })
+    t.like(await closeHandshakes(t, 1, 'a: connect timeout=7777'), { outcome: 'failed' })
+    t.like(await closeHandshakes(t, 1, ...renew(1)), { outcome: 'failed' })
+    t.like(await closeHandshakes(t, 2, ...renew(2)), { outcome: 'failed' })
     t.like(await closeHandshakes(t, 1, ...renew(2)), {
-      outcome: 'kept',
+      outcome: 'passed',
       unchecked: ['whether the server lagged when it closed the handshake of a'],
     })
   },
@@ -153,12 +153,12 @@ test.serial('late pings excuse no failure if the session has survived', async (t
     () => void setTimeout(block, 100),
   )
   const fail = once(isRead, corrupt)
-  t.like(await run(t, cases, (reply) => stall(reply) ?? fail(reply)), { outcome: 'broken' })
+  t.like(await run(t, cases, (reply) => stall(reply) ?? fail(reply)), { outcome: 'failed' })
 })
 
 for (const [title, offset, outcome] of [
-  ['a gap in the zxids can be the write of another client, so its case is repeated', 1n, 'kept'],
-  ['no other client explains a write without a zxid', -1n, 'broken'],
+  ['a gap in the zxids can be the write of another client, so its case is repeated', 1n, 'passed'],
+  ['no other client explains a write without a zxid', -1n, 'failed'],
 ] as const)
   test.serial(title, async (t) => {
     const cases = readCases().filter(({ name }) => name.includes('administrative request takes no zxid'))

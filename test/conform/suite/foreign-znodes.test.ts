@@ -3,10 +3,9 @@ import anyTest, { type ExecutionContext } from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { mayHarm, writesOutside } from '../../../src/conform/suite/result.js'
+import { mayHarm, writesOutside } from '../../../src/conform/suite/skip.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { creation, purpose } from '../../../src/conform/suite/suite-root.js'
-import { behavioursOf } from '../../../src/conform/suite/report/behaviours.js'
 import { Interrupted } from '../../../src/conform/suite/visit-target.js'
 import { buffer, int } from '../../../src/conform/suite/bytes/by-hand.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
@@ -54,8 +53,8 @@ inGate(test)(
     ])
     t.deepEqual(sent.filter(isForeign), [])
     t.deepEqual(
-      results.map(({ why, outcome }) => why ?? outcome),
-      [...foreign.map(() => writesOutside), 'kept'],
+      results.map(({ skip, outcome }) => skip ?? outcome),
+      [...foreign.map(() => writesOutside), 'passed'],
     )
     await runSuite(address, foreign, { destructive: true })
     t.true(sent.filter(isForeign).length >= foreign.length)
@@ -75,16 +74,16 @@ inGate(test)('a request that no client library would send needs --destructive', 
   )
   const outcomesWith = async (destructive: boolean) => {
     const { results } = await runSuite(address, cases, { destructive })
-    return new Set(results.map(({ why, outcome }) => why ?? outcome))
+    return new Set(results.map(({ skip, outcome }) => skip ?? outcome))
   }
   t.deepEqual(await outcomesWith(false), new Set([mayHarm]))
-  t.deepEqual(await outcomesWith(true), new Set(['kept']))
+  t.deepEqual(await outcomesWith(true), new Set(['passed']))
 })
 
 inGate(test)("a default run records no behaviour that it hasn't detected", async (t) => {
   const address = await start(t, () => {}, { config: { enforceQuota: true } })
   const detect = async (destructive: boolean) =>
-    behavioursOf((await runSuite(address, [], { destructive })).target)
+    (await runSuite(address, [], { destructive })).target.measured.behaviours
   t.like(await detect(false), { enforceQuota: undefined, refusesCheck: undefined })
   t.like(await detect(true), { enforceQuota: true, refusesCheck: true })
 })

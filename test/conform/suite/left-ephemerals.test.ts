@@ -8,7 +8,7 @@ import { findingsOf, joinFindings, type Result } from '../../../src/conform/suit
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import type * as embedded from '../../../src/server/io/embedded-server.js'
 import { importMutated } from '../../../tools/mutants/import-mutated.js'
-import { baseline, report, waive } from '../report/runs.js'
+import { report, waive } from '../report/runs.js'
 
 const owning = 'a: create /p\na: create /p/x mode=ephemeral\na: create /p/y mode=ephemeral'
 const cases = parseCases(
@@ -42,7 +42,7 @@ async function runOnMutant(id: string, body: string): Promise<readonly Result[]>
   return results
 }
 
-test('SESSION-33: a left-over ephemeral is one problem, which baselines and waivers of its symptoms accept', async (t) => {
+test('SESSION-33: a left-over ephemeral is one problem, which waivers of its symptoms accept', async (t) => {
   const results = await runOnMutant(
     'one-deleted',
     'if (paths?.length) this.delete(header, paths[0], onChange)',
@@ -52,7 +52,7 @@ test('SESSION-33: a left-over ephemeral is one problem, which baselines and waiv
   t.regex(text, /found +the ephemeral \/p\/y still exists, though its session was closed/)
   t.regex(
     text,
-    /problem\nEssential +SESSION-33a +ephemerals outlive their session: their locks are not released\n\n/,
+    /problem\nEssential +SESSION-33 +ephemerals outlive their session: their locks are not released\n\n/,
   )
 
   const symptoms = results.map((result) =>
@@ -61,7 +61,6 @@ test('SESSION-33: a left-over ephemeral is one problem, which baselines and waiv
   const lines = report(symptoms, ['--details']).text.match(/(?<=to waive ).*/g)!
   t.notRegex(lines.join(), /ephemeral-left/)
   t.is(report(results, waive(t, lines.join('\n'))).code, 0)
-  t.is(report(results, baseline(t, symptoms)).code, 0)
 })
 
 test('a missing notification is not blamed on an ephemeral that is gone', async (t) => {

@@ -14,7 +14,7 @@ test('the library reports each result as it ends, with the given case', async (t
   )
   t.deepEqual(
     results.map(({ outcome }) => outcome),
-    ['kept', 'kept'],
+    ['passed', 'passed'],
   )
   t.true(results.every((each, at) => each.case === cases[at] && reported.has(each)))
 })

@@ -5,14 +5,12 @@ import { OpCode } from '../../../spec/vocabulary/index.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { fitCase } from '../../../src/conform/suite/fit-case.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { exceedsLimit } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { eachFrame, framed } from '../../support/relay.js'
 import { listen } from '../../support/sockets.js'
 import { mutatedServer } from '../mutated-server.js'
 import { conformPeer } from '../peer/run-command.js'
-import { baseline, isSkipped, passes, report } from '../report/runs.js'
 
 const limit = 5000
 const all = readCases()
@@ -58,7 +56,7 @@ for (const [how, configured, probes] of [
       const note = `its full size, which exceeds the server's jute.maxbuffer of ${limit} bytes`
       t.deepEqual(
         results.map(({ outcome, unchecked }) => [outcome, unchecked]),
-        Array(4).fill(['kept', [note]]),
+        Array(4).fill(['passed', [note]]),
       )
       t.deepEqual<unknown, unknown>([...tooLong], probes)
       t.true(ephemerals > limit / 2 && ephemerals < limit, String(ephemerals))
@@ -94,13 +92,8 @@ for (const [what, title, opcodes] of [
       (opcode, { length }) => length > 1100 && opcodes.some((each) => each === opcode),
     )
     const { results } = await runSuite(address, select(title))
-    t.is(results[0]!.outcome, 'broken')
+    t.is(results[0]!.outcome, 'failed')
   })
-
-test('a baseline that has run too large a case accepts its skip', (t) => {
-  const [name, other] = ['TREE-13: a case', passes('TREE-41: another')]
-  t.is(report([other, isSkipped(name, `${exceedsLimit} it`)], baseline(t, [other, passes(name)])).code, 0)
-})
 
 test.serial(
   'BROADCAST-91: a member may refuse the long multi only if it refuses such frames too',

@@ -21,7 +21,7 @@ a: auth digest ann:secret
     'own-cases.txt',
   )
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases)
-  t.is(results[0]!.outcome, 'kept', results[0]!.deviation?.why)
+  t.is(results[0]!.outcome, 'passed', results[0]!.deviation?.why)
 })
 
 test('WIRE-18: the suite opens no more connections than a server accepts', async (t) => {
@@ -33,7 +33,7 @@ test('WIRE-18: the suite opens no more connections than a server accepts', async
   )
   const cases = parseCases(text.join(''), 'own-cases.txt')
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases)
-  for (const { outcome, deviation } of results) t.is(outcome, 'kept', deviation?.why)
+  for (const { outcome, deviation } of results) t.is(outcome, 'passed', deviation?.why)
 })
 
 test('WIRE-16: a larger jute.maxbuffer is no deviation', async (t) => {
@@ -45,7 +45,7 @@ test('WIRE-16: a larger jute.maxbuffer is no deviation', async (t) => {
     const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases)
     return results.map(({ outcome }) => outcome)
   }
-  t.deepEqual(await outcomeOf({}), ['kept'])
+  t.deepEqual(await outcomeOf({}), ['passed'])
   t.deepEqual(await outcomeOf({ 'jute.maxbuffer': 4_194_304 }), ['skipped'])
 })
 
@@ -65,7 +65,7 @@ test.serial('a slow variant does not block the event loop for a whole pipeline',
   const variantSpec = new VariantSpec({ id: 'slow', title: 'slow', forbidden: [], bounds: {}, machines })
   const cases = parseCases('# TREE-49: a pipeline\na: create /n{1..20}\na: delete /n{1..20}', 'own-cases.txt')
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, { variantSpec })
-  t.is(results[0]!.outcome, 'kept', results[0]!.deviation?.why)
+  t.is(results[0]!.outcome, 'passed', results[0]!.deviation?.why)
   // The first two requests can share a turn, since `setImmediate` follows the sockets' phase.
   t.true(turns.size >= 19, `${turns.size} turns`)
 })

@@ -92,7 +92,7 @@ for (const { name, op, deviation } of [zxidZero('ping'), overtaking, ...sampleOf
       t.is(problems.length, 1, problems.map(({ cause }) => cause).join('\n'))
       t.deepEqual(outages, [])
       for (const { case: each, outcome, deviation: found, why } of results)
-        if (!featuresOf(each).has(op)) t.is(outcome, 'kept', `${each.name}: ${found?.why ?? why ?? ''}`)
+        if (!featuresOf(each).has(op)) t.is(outcome, 'passed', `${each.name}: ${found?.why ?? why ?? ''}`)
     })
 
 test.serial('SERVICE-16: an election after the return of a member is no outage', async (t) => {
@@ -109,5 +109,5 @@ test.serial('SERVICE-16: an election after the return of a member is no outage',
   const outages: Outage[] = []
   const onOutage = (outage: Outage) => void outages.push(outage)
   const { results } = await runSuite(server.addresses, own, { replyTimeout: 60_000, control, onOutage })
-  t.deepEqual([results[0]!.outcome, outages], ['kept', []])
+  t.deepEqual([results[0]!.outcome, outages], ['passed', []])
 })

@@ -63,15 +63,10 @@ for (const offset of [1n, 5n, -1n])
     const results = await run(t, shifted(['getData', 'exists'], offset), readsAndWrites)
     t.deepEqual(codesOf(results), [`zxid-offset ${offset}`, undefined])
     const [rule, code] = offset > 0n ? ['SERVICE-20', 'zxid-reused write'] : ['SERVICE-24', 'stale-read']
-    const earlier = [
-      [],
-      baseline(t, [passes('TREE-41: other')]),
-      baseline(t, [fails(`${rule}: other`, 'wrong', { code })]),
-      waive(t, `${rule} as "${code}": known`),
-    ]
+    const earlier = [[], baseline(t, [passes('TREE-41: other')]), waive(t, `${rule} as "${code}": known`)]
     t.deepEqual(
       earlier.map((args) => report(results, args).code),
-      [1, 1, 0, 0],
+      [1, 1, 0],
     )
   })
 
@@ -105,7 +100,7 @@ test.serial(
 )
 
 test.serial(
-  'SESSION-42: the baseline of a refusal with a negative timeout accepts no positive one',
+  'SESSION-42: the waiver of a refusal with a negative timeout accepts no positive one',
   async (t) => {
     const refuseWith = (timeOut: number) =>
       run(
@@ -118,9 +113,10 @@ test.serial(
       )
     const runs = [await refuseWith(-1), await refuseWith(5000)]
     t.deepEqual(
-      runs.map((each) => report(each, baseline(t, runs[0]!)).code),
+      runs.map((each) => report(each, waive(t, /to waive (.*)/.exec(report(runs[0]!).text)![1]!)).code),
       [0, 1],
     )
+    t.regex(report(runs[1]!).text, /^not conformant: a handshake is accepted that must be refused/)
   },
 )
 

@@ -18,9 +18,9 @@ test('work that finds the target down does not fail and is repeated', async (t) 
   let times = 0
   const work = () => {
     if (++times < 3) throw new UnusableTarget('nobody is there')
-    return Promise.resolve('kept')
+    return Promise.resolve('passed')
   }
-  t.deepEqual(await outages().runAlone(work, () => true), { value: 'kept' })
+  t.deepEqual(await outages().runAlone(work, () => true), { value: 'passed' })
 })
 
 test('work that can never begin reports that the target is down', async (t) => {
@@ -30,10 +30,10 @@ test('work that can never begin reports that the target is down', async (t) => {
 
 test('work that ends the target fails at once', async (t) => {
   const found = await outages().runAlone(
-    () => Promise.resolve('broken'),
+    () => Promise.resolve('failed'),
     () => false,
   )
-  t.deepEqual(found, { value: 'broken', failure })
+  t.deepEqual(found, { value: 'failed', failure })
 })
 
 /** A server whose health check fails while `isBusy`. Its sockets and its restart are out of reach. */

@@ -68,5 +68,5 @@ test.serial('SESSION-11: probes report a session id that the server repeats', as
     (frame, op) => void (op === 'connect' && frame.writeBigInt64BE(7n, 8)),
   )
   t.true(faults.some(({ deviation }) => deviation!.code === 'session-id-reused'))
-  t.is(result.outcome, 'kept')
+  t.is(result.outcome, 'passed')
 })

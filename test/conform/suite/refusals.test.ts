@@ -38,7 +38,7 @@ const operations = [...requestNames.values()].filter((op) => op !== 'deleteConta
 
 for (const others of ['closed', 'refused'] as const)
   test(`TREE-88: a connection with deleteContainer may be ${others}`, async (t) => {
-    t.deepEqual(await failures(t, ownOperation, {}, { operations, others }), ['kept', 'kept'])
+    t.deepEqual(await failures(t, ownOperation, {}, { operations, others }), ['passed', 'passed'])
   })
 
 test('TREE-88: deleteContainer must not succeed, not even before its connection is closed', async (t) => {

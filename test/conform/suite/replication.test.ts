@@ -14,7 +14,6 @@ import { replicationCases } from '../../../src/conform/suite/replication/replica
 import { ReplicationOracle } from '../../../src/conform/suite/replication/replication-oracle.js'
 import type { ReplicationOptions, Session } from '../../../src/conform/suite/replication/session.js'
 import { optionalFeatures, pendingWrites, setUp } from '../../../src/conform/suite/replication/workload.js'
-import { neededOptionalRequest } from '../../../src/conform/suite/report/editions.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { featuresOf } from '../../../src/conform/suite/target/features-of.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
@@ -166,7 +165,17 @@ test('an error for a lost leader leaves the effect of a write open', async (t) =
 })
 
 test('the basic cases of durability, failover and replication are Essential, and need no create2', (t) => {
-  const freed = readCases().filter(neededOptionalRequest)
+  const freed = readCases().filter(({ name }) =>
+    [
+      'a crash during writes loses no answered write',
+      'without a quorum no write is answered',
+      'if all servers crash, they have everything',
+      'a session outlives a crash',
+      'a session moves away from a server that crashed',
+      'a session continues over another server',
+      'a wrong password is refused on another server',
+    ].some((title) => name.includes(title)),
+  )
   t.is(freed.length, 7)
   for (const each of [...freed, ...replicationCases()]) {
     t.is(classOfCase(each), 'Essential', each.name)
@@ -187,6 +196,6 @@ inGate(test)('a case of replication needs neither roles nor optional features', 
     without: optionalFeatures,
     replyTimeout: 60_000,
   })
-  t.like(results, [{ deviation: { code: 'pending-request answered' } }, { outcome: 'kept' }])
+  t.like(results, [{ deviation: { code: 'pending-request answered' } }, { outcome: 'passed' }])
   t.regex(results[1]!.unchecked!.join(), /srvr doesn't report.*requests that need ephemerals/)
 })

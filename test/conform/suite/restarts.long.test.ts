@@ -77,7 +77,7 @@ test.serial('zoospec passes the crash cases', async (t) => {
   t.true(cases.length >= 9)
   const { results } = await runSuite([{ host: '127.0.0.1', port: control.port }], cases, { control })
   for (const { case: one, outcome, deviation, why } of results)
-    t.is(outcome, 'kept', `${one.name}: ${deviation?.why ?? why ?? ''}`)
+    t.is(outcome, 'passed', `${one.name}: ${deviation?.why ?? why ?? ''}`)
 })
 
 const comingBack = parseCases(
@@ -108,7 +108,7 @@ async function withSlowStarts(t: ExecutionContext, slow: number) {
 
 test.serial('a case is repeated if a session expired before its client could reconnect', async (t) => {
   const { outcome, deviation, starts } = await withSlowStarts(t, 1)
-  t.is(outcome, 'kept', deviation?.why)
+  t.is(outcome, 'passed', deviation?.why)
   t.true(starts >= 2)
 })
 
@@ -151,13 +151,13 @@ async function withManyReturning(t: ExecutionContext, resume: (response: Buffer)
 test.serial('a session may expire while the suite reconnects other clients', async (t) => {
   let resumed = 0
   const { outcome, deviation } = await withManyReturning(t, () => resumed++ === 0 && sleep(6000))
-  t.is(outcome, 'kept', deviation?.why)
+  t.is(outcome, 'passed', deviation?.why)
   t.true(resumed > 21, 'the case is repeated')
 })
 
 test.serial('a session that is refused within its timeout is a violation', async (t) => {
   const result = await withManyReturning(t, (response) => response.fill(0, 8, 20))
-  t.like(result, { outcome: 'broken', deviation: { rule: 'SERVICE-51' } })
+  t.like(result, { outcome: 'failed', deviation: { rule: 'SERVICE-51' } })
 })
 
 test('zoospec passes the cases of pauses', async (t) => {
@@ -215,7 +215,7 @@ test('the output of a failed command is reported', async (t) => {
 for (const [left, found] of [
   [
     'log.fffff',
-    /found +after a crash the server exits at its start: its newest log is empty\n +rule +SERVICE-70.*\n +to waive BROADCAST-80/,
+    /found +after a crash the server exits at its start: its newest log is empty\n +rule +SERVICE-70.*\n +to waive SERVICE-70 .* as "exits-on-empty-log"/,
   ],
   ['other', /found +after a crash the server exits at its start: no way\n +rule +SERVICE-70/],
 ] as const)

@@ -27,7 +27,7 @@ test('every case for several servers passes on an ensemble and tests one of its 
   const others = readCases().filter(({ file }) => file === 'spec/watcher/cases/order.txt')
   const { results } = await runSuite(addresses, [...several, ...others], { replyTimeout: 60_000 })
   for (const { case: one, outcome, deviation, why, transcript, decided } of results) {
-    t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
+    t.is(outcome, 'passed', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
     t.true(
       one.rules.some((id) => decided.includes(id)),
       `${one.name}: decided by ${decided.join(', ')}`,

@@ -23,7 +23,7 @@ for (const members of [1, 2])
     })
     t.deepEqual(
       [...faults, ...results].map(({ outcome }) => outcome),
-      ['kept', 'kept', 'kept'],
+      ['passed', 'passed', 'passed'],
     )
     // The disk writes 100 in 2.5 seconds, and the concurrent cases have 180 to send.
     t.true(server.maxBacklog < 140, `${server.maxBacklog} writes were pending`)

@@ -43,7 +43,7 @@ test('a spare target runs cases while the main one is busy, and the results keep
   t.is(onSpare, 2)
   t.deepEqual(
     results.map((each) => [each.case, each.outcome]),
-    cases.map((each) => [each, 'kept']),
+    cases.map((each) => [each, 'passed']),
   )
 })
 
@@ -59,7 +59,7 @@ test("the main target runs all cases if a spare doesn't start", async (t) => {
   const { results } = await runSuite(addresses, cases, { control }, [spare])
   t.deepEqual(
     results.map(({ outcome }) => outcome),
-    ['kept', 'kept', 'kept'],
+    ['passed', 'passed', 'passed'],
   )
 })
 

@@ -22,6 +22,6 @@ inGate(test)('SERVICE-56: a server that forgets reads fails only the case that s
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases)
   t.deepEqual(
     results.map(({ outcome, deviation }) => deviation?.code ?? outcome),
-    ['kept', 'expired-early'],
+    ['passed', 'expired-early'],
   )
 })

@@ -29,7 +29,7 @@ test('WIRE-85: every request, four-letter word and admin command has a row', (t)
 })
 
 test('WIRE-85: time or memory that grows by more than 15 is marked, and garbage is not', (t) => {
-  const cost = (ms: number, megabytes: number) => ({ ms, pieceMs: ms, bytes: megabytes << 20 })
+  const cost = (ms: number, megabytes: number) => ({ ms, chunkMs: ms, bytes: megabytes << 20 })
   const table = growthTable([
     compareCosts('linear', 1, cost(2, 10), cost(30, 150)),
     compareCosts('time', 1, cost(2, 10), cost(31, 10)),

@@ -11,6 +11,7 @@ import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run-suit
 import type { Address } from '../../../src/conform/suite/target/target.js'
 import type * as members from '../../support/members.js'
 import type * as ownMachine from '../../support/own-machine.js'
+import { timingCases } from '../../../src/conform/suite/oracle/early-answers.js'
 
 /** How long an answer may take, in milliseconds: shorter than the whole run may be. */
 const replyTimeout = 5000
@@ -34,8 +35,8 @@ function firstBroken(
 ): Promise<string | undefined> {
   return new Promise((found) => {
     const ended = ({ case: { name }, outcome, deviation }: Result): void => {
-      if (outcome === 'kept') console.log(`  ✔ ${name}`)
-      if (outcome === 'broken') found(`${name}: ${deviation!.why}`)
+      if (outcome === 'passed') console.log(`  ✔ ${name}`)
+      if (outcome === 'failed') found(`${name}: ${deviation!.why}`)
     }
     runSuite(where, cases, { replyTimeout, ...options, ended }).then(
       () => found(undefined),
@@ -69,6 +70,13 @@ async function onOne(areAlone: boolean): Promise<string | undefined> {
   })
 }
 
+async function onSlowDisk(): Promise<string | undefined> {
+  const delay = 100
+  const control = new OwnMachine({}, delay)
+  await control.start()
+  return firstBroken([{ host: '127.0.0.1', port: control.port }], timingCases(delay), {})
+}
+
 async function onSeveral(): Promise<string | undefined> {
   const control = await Members.serving(undefined, 3)
   const cases = readCases().filter(({ file }) => file.endsWith('several-servers.txt'))
@@ -76,7 +84,7 @@ async function onSeveral(): Promise<string | undefined> {
 }
 
 /** Each is mostly waiting: for sessions to end, for a leader to be elected. */
-const runs = [onOne(false), onOne(true), onSeveral()].map((run) =>
+const runs = [onOne(false), onOne(true), onSlowDisk(), onSeveral()].map((run) =>
   run.catch((error: Error) => `the server does not start: ${error.message}`),
 )
 const broken = await new Promise<string | undefined>((decided) => {

@@ -97,17 +97,17 @@ async function measureRow(
     if (own === undefined) return cost
     return {
       ms: cost.ms + own.ms,
-      pieceMs: Math.max(cost.pieceMs, own.pieceMs),
+      chunkMs: Math.max(cost.chunkMs, own.chunkMs),
       bytes: cost.bytes + own.bytes,
     }
   }
   const first = await run(true)
   if (first.ms > longRoundMs) return first
-  let [rounds, ms, pieceMs] = [0, 0, first.pieceMs]
+  let [rounds, ms, chunkMs] = [0, 0, first.chunkMs]
   for (; ms < enoughMs && rounds < maxRounds; rounds++) {
     const cost = await run(false)
     ms += cost.ms
-    pieceMs = Math.max(pieceMs, cost.pieceMs)
+    chunkMs = Math.max(chunkMs, cost.chunkMs)
   }
-  return { ms: ms / rounds, pieceMs, bytes: first.bytes }
+  return { ms: ms / rounds, chunkMs, bytes: first.bytes }
 }

@@ -5,7 +5,7 @@ import { getHeapStatistics } from 'node:v8'
 export interface Cost {
   readonly ms: number
   /** The longest turn of the event loop. */
-  readonly pieceMs: number
+  readonly chunkMs: number
   /** The most memory after a turn, beyond that of the beginning. */
   readonly bytes: number
 }
@@ -14,10 +14,10 @@ export interface Cost {
 export function startMeter(): () => Cost {
   const memory = usedMemory()
   const began = threadTime()
-  let [last, pieceMs, bytes] = [began, 0, 0]
+  let [last, chunkMs, bytes] = [began, 0, 0]
   const sample = (): void => {
     const now = threadTime()
-    pieceMs = Math.max(pieceMs, now - last)
+    chunkMs = Math.max(chunkMs, now - last)
     bytes = Math.max(bytes, usedMemory() - memory)
     last = now
     // Without a reference it runs after each turn, and causes none.
@@ -28,7 +28,7 @@ export function startMeter(): () => Cost {
     clearImmediate(next)
     sample()
     clearImmediate(next)
-    return { ms: last - began, pieceMs, bytes }
+    return { ms: last - began, chunkMs, bytes }
   }
 }
 

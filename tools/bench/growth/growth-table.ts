@@ -16,7 +16,7 @@ export interface Growth {
 
 /** How much faster than its size a cost may grow. */
 const maxExcess = 1.5
-const longPieceMs = 50
+const longChunkMs = 50
 /** So much garbage may or may not be collected when the memory is read. */
 const noiseBytes = 4 << 20
 
@@ -45,7 +45,7 @@ export function growthTable(lines: readonly Growth[]): string {
     `${timeRatio.toFixed(1)}x`,
     (large.bytes / 2 ** 20).toFixed(0),
     `${memoryRatio.toFixed(1)}x`,
-    large.pieceMs.toFixed(0),
+    large.chunkMs.toFixed(0),
     isMarked ? 'GROWS' : '',
   ])
   const titles = [
@@ -57,23 +57,23 @@ export function growthTable(lines: readonly Growth[]): string {
     'time',
     'MB',
     'memory',
-    'piece',
+    'chunk',
     '',
   ]
   const [head = '', ...rows] = alignColumns([titles, ...cells], (column) => column > 0).map((line) =>
     line.trimEnd(),
   )
   const marked = lines.filter(({ isMarked }) => isMarked).length
-  const long = lines.filter(({ large }) => large.pieceMs > longPieceMs).length
+  const long = lines.filter(({ large }) => large.chunkMs > longChunkMs).length
   return [
     head,
     '-'.repeat(head.length),
     ...rows,
     '',
     "Times are processor time of the server's thread, and for recipes of the client's too.",
-    'The piece is the longest turn of an event loop at the large size, in ms.',
+    'The chunk is the longest turn of an event loop at the large size, in ms.',
     `MB is the growth of heap and buffers at the large size. In the ratio, less than ${noiseBytes >> 20} MB counts as that much.`,
-    `Rows: ${lines.length}. Growing over ${maxExcess} times as fast as the size: ${marked}. With a piece above ${longPieceMs} ms: ${long}.`,
+    `Rows: ${lines.length}. Growing over ${maxExcess} times as fast as the size: ${marked}. With a chunk above ${longChunkMs} ms: ${long}.`,
     '',
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 /**
- * The known bugs of `spec/variants` and the findings of `docs/findings.md`, as mistakes in the server. Each is tested only with
+ * The known bugs of `spec/variants` and the findings of `docs/deviations.md`, as mistakes in the server. Each is tested only with
  * its own scenario, which must notice it; the exceptions have reasons.
  */
 import type { Mutant } from '../mutant.js'

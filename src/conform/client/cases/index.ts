@@ -10,6 +10,7 @@ import { securityCases } from './security-cases.js'
 import { sessionCases } from './session-cases.js'
 import { valueCases } from './value-cases.js'
 import { watchCases } from './watch-cases.js'
+import { setUpCases } from './set-up-cases.js'
 
 export const allClientCases: readonly ClientCase[] = [
   ...connectionCases,
@@ -21,5 +22,6 @@ export const allClientCases: readonly ClientCase[] = [
   ...answerCases,
   ...readOnlyCases,
   ...securityCases,
+  ...setUpCases,
   ...defaultPrograms,
 ]

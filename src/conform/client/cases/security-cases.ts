@@ -12,6 +12,7 @@ import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
 import { masked } from '../../suite/oracle/failure-code.js'
+import { cutAt, expectRecovery } from './set-up-cases.js'
 
 const read = getData('/a')
 
@@ -98,6 +99,13 @@ const refuses = (rule: string, shown: 'forged' | 'misnamed') => async (stage: Cl
 }
 
 export const securityCases = clientCases('security-cases.ts', {
+  'CLIENT-66: a client reconnects although connections end during sasl': async (stage) => {
+    const proxy = await startWithSasl(stage)
+    const wasSent = cutAt(proxy, 'sasl')
+    proxy.cut()
+    await expectRecovery(stage, 'sasl', wasSent)
+  },
+
   'CLIENT-18: a refused identity is reported, and ends the client': async (stage) => {
     const proxy = await stage.proxy()
     await stage.start(proxy)

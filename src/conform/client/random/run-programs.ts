@@ -9,6 +9,7 @@ import { runClientCase } from '../run-client-case.js'
 import { type ClientSuiteOptions, reportedRules, withFindings } from '../run-client-suite.js'
 import { runProgram } from './run-one-program.js'
 import { programs, type Step } from './program.js'
+import { unsuitable } from '../../suite/skip.js'
 
 const file = 'src/conform/client/random/program.ts'
 
@@ -60,14 +61,15 @@ export async function runClientPrograms(
   }
   await Promise.all(Array.from({ length: options.atOnce }, (_, at) => run(seed + at)))
   if (failure !== undefined) return failure.result
-  const passed = executed.filter(({ outcome }) => outcome === 'kept').length
-  const broken = executed.filter(({ outcome }) => outcome === 'broken').length
+  const passed = executed.filter(({ outcome }) => outcome === 'passed').length
+  const broken = executed.filter(({ outcome }) => outcome === 'failed').length
   const waived = broken === 0 ? '' : `, and ${broken} that break waived rules`
   const name = `${numbered(passed, 'random program')} of seed ${seed}${waived}`
   const seconds = (performance.now() - began) / 1000
   const [{ case: each }] = executed as [Result]
+  const skip = executed[0]!.skip ?? unsuitable(name)
   const outcome =
-    passed > 0 ? { outcome: 'kept' as const } : { outcome: 'skipped' as const, why: executed[0]!.why ?? name }
+    passed > 0 ? { outcome: 'passed' as const } : { outcome: 'skipped' as const, skip, why: skip.text }
   return {
     case: { ...each, name },
     ...outcome,

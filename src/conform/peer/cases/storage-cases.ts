@@ -5,7 +5,6 @@ import { makeZxid } from '../../../core/tree/zxid.js'
 import type { MultiTxnPart, Transaction } from '../../../core/tree/txn.js'
 import { type FileKind, sorted } from '../../../server/storage/names.js'
 import { DeviationError } from '../../suite/oracle/deviation.js'
-import { exceedsLimit } from '../../suite/result.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { expectHistory } from '../../suite/storage/expect-history.js'
 import { usualSeed } from '../../suite/storage/file-cases.js'
@@ -189,7 +188,7 @@ const withManyLogs = peerCases(
         const [first, last] = [write(1, 3), write(1, 99)]
         await logProposals(learner, [longMulti(first, last)]).catch(async (error: unknown) => {
           if (await hasLowLimit(stage).catch(() => false))
-            throw new SkippedCase(`${exceedsLimit} the server's jute.maxbuffer`)
+            throw new SkippedCase("the case is too large for the server's jute.maxbuffer")
           throw error
         })
         learner.commit(first)

@@ -8,6 +8,7 @@ import { ScheduleGenerator, situationOf } from './generate-schedule.js'
 import { replaySchedule } from './schedule.js'
 import type { Schedule, Action, Turn } from './turn.js'
 import { ScheduleRun } from './schedule-run.js'
+import { unsuitable } from '../../suite/skip.js'
 
 interface ScheduleOptions extends StageOptions, RunOptions {
   readonly seed: number
@@ -63,7 +64,7 @@ async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Ou
     options,
   )
   const executed = new ScheduleRun(stage)
-  let outcome: Pick<Result, 'outcome' | 'why' | 'deviation'> = { outcome: 'kept' }
+  let outcome: Pick<Result, 'outcome' | 'skip' | 'why' | 'deviation'> = { outcome: 'passed' }
   try {
     await stage.run(() => executed.run(ensemble))
   } catch (error) {
@@ -71,8 +72,8 @@ async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Ou
     const { rule, code, message: why, allowed } = error
     outcome =
       executed.excuse === undefined
-        ? { outcome: 'broken', deviation: { rule, code, why, allowed, line: undefined } }
-        : { outcome: 'skipped', why: executed.excuse }
+        ? { outcome: 'failed', deviation: { rule, code, why, allowed, line: undefined } }
+        : { outcome: 'skipped', skip: unsuitable(executed.excuse), why: executed.excuse }
   }
   const { turns, taken } = ensemble
   const { choices } = executed

@@ -46,7 +46,7 @@ export function scenarioResult(
     ],
     seconds,
   }
-  if (broken === null) return { ...common, outcome: 'kept' }
+  if (broken === null) return { ...common, outcome: 'passed' }
   const deviation = { rule: broken.rule, code: broken.code!, why: broken.found, allowed: [], line: undefined }
-  return { ...common, outcome: 'broken', deviation }
+  return { ...common, outcome: 'failed', deviation }
 }

@@ -105,7 +105,7 @@ export const handshakeExchanges: Exchanges = () => [
   },
   {
     rule: 'SESSION-47',
-    title: 'a client that has seen more than the server gets no reply',
+    title: 'in raw bytes, a client that has seen more than the server gets no reply',
     source: 'ClickHouse/ClickHouse#90016',
     ...nothing,
     hello: hello({ seen: 1n << 62n }),

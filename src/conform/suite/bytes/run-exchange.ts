@@ -10,7 +10,6 @@ import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
 import type { Outcome } from '../run-case.js'
-import { framesOf } from '../target/features-of.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,
@@ -37,6 +36,7 @@ import { usualRequests } from '../target/own-requests.js'
 import { any, headerOf, hello } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 import { masked } from '../oracle/failure-code.js'
+import { framesOf } from '../target/features-of.js'
 
 interface ExchangeMismatch {
   /** The violated rule, if it isn't that of the exchange. */
@@ -143,9 +143,10 @@ async function compareExchange(
   const { sent = [], replies = [], closes = false, welcome = welcomes } = asked
   const greeting = asked.hello ?? hello()
   const last = closes ? undefined : encodeProbe(probe)
+  const requests = framesOf(Buffer.concat([greeting, ...sent])).slice(1)
   const expectedFrames: readonly ExpectedFrame[] = [
     ...(welcome === null ? [] : [{ pattern: welcome, op: 'connect' } as const]),
-    ...replies.map((each) => ({ pattern: patternOf(each), op: operationOf(each, sent) })),
+    ...replies.map((each) => ({ pattern: patternOf(each), op: operationOf(each, requests) })),
   ]
   // One more frame is the probe's reply, or a surplus one.
   const wanted = expectedFrames.length + 1
@@ -258,12 +259,12 @@ function encodeProbe(probe: Request): Uint8Array {
 
 const answersProbe = (frame: Buffer): boolean => frame.length >= 16 && isProbeXid(headerOf(frame).xid)
 
-/** The request that a reply belongs to, by its xid. */
+/** The request that a reply belongs to, by its xid. @param sent frames without their lengths */
 function operationOf({ xid }: Reply, sent: readonly Buffer[]): ExpectedFrame['op'] {
   if (xid === -1) return 'notification'
   if (xid === -2) return 'ping'
-  const request = sent.find((frame) => frame.length >= 12 && frame.readInt32BE(4) === xid)
-  return request && requestNames.get(request.readInt32BE(8))
+  const request = sent.find((frame) => frame.length >= 8 && frame.readInt32BE(0) === xid)
+  return request && requestNames.get(request.readInt32BE(4))
 }
 
 function patternOf({ xid, err, body = '.*', zxid }: Reply): string {

@@ -78,7 +78,7 @@ async function runRound(
   )
   // Only a failure's transcript is ever shown, and a long run has thousands of others.
   const report = (result: Result) =>
-    options.ended(result.outcome === 'kept' ? { ...result, transcript: [] } : result)
+    options.ended(result.outcome === 'passed' ? { ...result, transcript: [] } : result)
   for (const settings of dimensions.settings)
     for (const isLocal of [false, true])
       for (const origin of origins) {

@@ -18,6 +18,7 @@ import { requireEqual, type Subtree } from '../oracle/read-subtree.js'
 import type { Crashes } from './crashes.js'
 import { effectiveWrites, type SentWrite } from './taken-effect.js'
 import { Writers } from './writers.js'
+import { unsuitable } from '../skip.js'
 
 const names = ['a', 'b', 'c']
 /** The sessions' timeout in milliseconds: longer than a start, if the target allows it. */
@@ -62,7 +63,10 @@ export class CrashRun {
       await this.compare('SERVICE-59')
       const outcome = { deviation: undefined, transcript: this.transcript }
       return this.takesNoSnapshots
-        ? { ...outcome, skipped: `with ${this.crashes.settings![0]!}, the server wrote no snapshot in time` }
+        ? {
+            ...outcome,
+            skipped: unsuitable(`with ${this.crashes.settings![0]!}, the server wrote no snapshot in time`),
+          }
         : outcome
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error

@@ -16,7 +16,7 @@ import {
   rulesOfExactFeatures,
 } from '../case-class.js'
 import type { Result } from '../result.js'
-import type { Deviation } from './deviation.js'
+import { type Deviation, generalRuleOf, statFieldOf } from './deviation.js'
 import { wrongAuthZxid } from './wrong-output.js'
 
 /** @param named the rules of the failed case */
@@ -136,6 +136,12 @@ function findExactClause(result: Result, deviation: Deviation): Clause | undefin
   return [...of.rules, ...rulesOfExactFeatures(failed), rule]
     .flatMap(clausesOf)
     .find((each) => each.class === 'Exact' && each.level === 'MUST')
+}
+
+/** The one rule that reports and suggested waivers name for a failure: that of its clause, or the general one of a Stat's field. */
+export function reportedRule(result: Result): string {
+  const found = (result.withheld ?? result.deviation)!
+  return statFieldOf(found) === undefined ? quoteClause(result).rule : generalRuleOf(found)
 }
 
 /** A rule of the user's own counts as Essential. */

@@ -30,21 +30,12 @@ export class Details {
 
   note(error: DeviationError, ...symptoms: readonly DeviationError[]): void {
     if (this.endsCase) throw error
-    const at = this.found.findIndex(({ deviation }) => wayOf(deviation) === wayOf(error))
-    if (at !== -1) return this.noteRepetition(at)
+    if (this.found.some(({ deviation }) => wayOf(deviation) === wayOf(error))) return
     const deviation = { ...withSymptoms([error, ...symptoms], this.line), isDetail: true }
     this.found.push({ deviation, lines: this.transcript.length })
   }
 
-  /** A baseline has to know each step at which the detail was wrong, because a fix can reveal another bug there. */
-  private noteRepetition(at: number): void {
-    const { deviation, lines } = this.found[at]!
-    const { line, laterLines = [] } = deviation
-    if (this.line === undefined || this.line === (laterLines.at(-1) ?? line)) return
-    this.found[at] = { deviation: { ...deviation, laterLines: [...laterLines, this.line] }, lines }
-  }
-
-  /** Makes the wrong cversion a graver one. It keeps its code and its step, by which baselines know it. */
+  /** Makes the wrong cversion a graver one. It keeps its code, by which waivers know it. */
   noteStall(why: string): void {
     const at = this.found.findIndex(({ deviation }) => statFieldOf(deviation) === 'cversion')
     const first = this.found[at]?.deviation

@@ -17,7 +17,7 @@ export interface Deviation {
    * default it is made from `rule` and `why`.
    */
   readonly cause?: string
-  /** How else the mistake has shown in this case. Baselines and waivers of earlier releases name one of these. */
+  /** How else the mistake has shown in this case. Waivers of earlier releases name one of these. */
   readonly symptoms?: readonly Deviation[]
   /** The wrong error is that of another check which the request also fails (TREE-14). */
   readonly isOfLaterCheck?: boolean
@@ -25,10 +25,6 @@ export interface Deviation {
   readonly isStalled?: boolean
   /** The case has continued after it. */
   readonly isDetail?: boolean
-  /** @internal The later lines at which the same detail is wrong again. */
-  readonly laterLines?: readonly number[]
-  /** @internal It has come and gone between the runs of `--repeat`. */
-  readonly isIntermittent?: boolean
 }
 
 type CodedFailure = { readonly rule: string; readonly code?: string | undefined }
@@ -101,6 +97,3 @@ export function withSymptoms(errors: readonly DeviationError[], line: number | u
   const [first, ...symptoms] = errors.map((each) => deviationOf(each, line))
   return { ...first!, ...(symptoms.length > 0 && { symptoms }) }
 }
-
-/** Why a case is skipped because of this deviation; the report counts it there. */
-export const notReached = (cause: string): string => `not reached: ${cause}`

@@ -38,6 +38,15 @@ export function skipIfEndless(timeOut: number): void {
     throw new SkippedCase(`the server grants a timeout of ${timeOut} ms, which is too long to wait for`)
 }
 
+/** How long a server may take to close the connection of an overdue session, in milliseconds. */
+const expiryDelay = 300
+
+/** SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick. */
+export function timeToExpire(timeOut: number, { tickTime }: ExpiryOptions): number {
+  skipIfEndless(timeOut)
+  return timeOut + 1.5 * tickTime + expiryDelay
+}
+
 /** Throws {@link DeviationError} if the session ends too early or too late. */
 export async function awaitExpiry(
   { from, ephemeral, asking, isFromEarlierLeader }: SilentSession,

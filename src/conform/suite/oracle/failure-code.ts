@@ -1,7 +1,8 @@
 /**
- * Helpers for failure fingerprints ("codes"), by which baselines and waivers recognize a failure: `wrong-error getData NoNode Ok`. A code has
- * no message text, and nothing that varies between runs. Reports store it, so a changed code makes a known failure look new.
+ * Helpers for failure fingerprints ("codes"), by which waivers recognize a failure: `wrong-error getData NoNode Ok`. A code has
+ * no message text, and nothing that varies between runs. Users store it, so a changed code breaks their waivers.
  */
+import { createHash } from 'node:crypto'
 import { differences } from '../../../compare/traces/differing-fields.js'
 
 /** A path or a value without the numbers and the random names of one run. */
@@ -23,9 +24,19 @@ const extendedCodes = [
   /^(wrong-error multi \S+ Ok) header$/,
 ]
 
-/** The code without the words that were later added at its end, as the baselines and hashed waivers of earlier releases have it. */
+/** The code without the words that were later added at its end, as the hashed waivers of earlier releases have it. */
 export const earlierCodeOf = (code: string): string =>
   extendedCodes.map((pattern) => pattern.exec(code)?.[1]).find(Boolean) ?? code
 
 /** The code of an error that has one, as Node's and the suite's do. */
 export const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? 'other'
+
+/** Replaces a code in a redacted report. Stored waivers have hashes of only the printable ASCII characters, without apostrophes. */
+export function hashCode(code: string): string {
+  const ascii = code.replaceAll(/[\t\p{Zs}]/gu, ' ').replaceAll(/[^ -~]|'/g, '')
+  return `sha256:${createHash('sha256').update(ascii).digest('hex').slice(0, 16)}`
+}
+
+/** Masks strings, paths and numbers. Reports group the failures whose masked messages are equal. */
+export const outlineOf = (text: string): string =>
+  text.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')

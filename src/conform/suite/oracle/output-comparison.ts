@@ -5,7 +5,7 @@ import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { CaseClient } from '../case-client.js'
-import { waitUntil } from '../wait-until.js'
+import { sleepAtLeast, waitUntil } from '../wait-until.js'
 import { Cversions } from './cversions.js'
 import { DeviationError } from './deviation.js'
 import { explainLateness, isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
@@ -13,6 +13,8 @@ import type { ParallelSpec } from './parallel-spec.js'
 import { blamePart, findWrongReply } from './first-deviation.js'
 import { findWrongDetails } from './wrong-details.js'
 import { wrongTimes } from './unknown-times.js'
+import type { Measurements } from '../target/behaviours.js'
+import type { Turn } from '../target/turns.js'
 
 /** How long the suite waits for an overdue notification, in milliseconds. Otherwise chance would decide whether it is late or lost. */
 export const maxNotificationDelay = 2000
@@ -30,6 +32,7 @@ export class OutputComparison {
     private readonly spec: ParallelSpec,
     private readonly transcript: string[],
     private readonly receiveAll: (each: CaseClient) => Promise<void>,
+    private readonly measured?: Measurements,
   ) {}
 
   /**
@@ -57,6 +60,15 @@ export class OutputComparison {
     }
   }
 
+  /** A server that sends notifications late also sends a surplus one late, which must not go unseen. Returns whether it has waited. */
+  async awaitSurplus(turn: Turn | undefined): Promise<boolean> {
+    const delay = this.measured?.notificationDelay ?? 0
+    if (delay === 0) return false
+    turn?.leave()
+    await sleepAtLeast(Math.min(2 * delay + 50, maxNotificationDelay))
+    return true
+  }
+
   /** Waits for the notifications that are due and not among the outputs. Returns what has arrived meanwhile. */
   private async awaitOverdue(
     from: CaseClient,
@@ -71,7 +83,10 @@ export class OutputComparison {
       overdue.push(...from.newOutputs())
       return countNotifications(overdue) >= lacking || from.client.isClosed || undefined
     }
+    const began = performance.now()
     await waitUntil(haveArrived, maxNotificationDelay, 5)
+    if (this.measured !== undefined && countNotifications(overdue) >= lacking)
+      this.measured.notificationDelay = Math.max(this.measured.notificationDelay, performance.now() - began)
     return overdue
   }
 

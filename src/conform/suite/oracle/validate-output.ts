@@ -54,7 +54,7 @@ export function unexpectedOutput(
       {
         rule: 'SERVICE-12',
         code: 'output-unexpected',
-        cause: 'a reply has no request',
+        cause: unexpectedCauses[output.type],
       },
     )
   if (head.output.type === 'closed')
@@ -88,6 +88,13 @@ export function unexpectedOutput(
   return deviates(found.why, refineMulti(mistake, request, output.reply, head.output.reply))
 }
 
+const unexpectedCauses: Readonly<Record<ServiceOutput['type'], string>> = {
+  closed: 'the server closes a connection without cause',
+  connected: 'a handshake is answered twice',
+  notification: 'a notification is sent twice',
+  reply: 'a reply has no request',
+}
+
 /** The reply to a later request. */
 const isOvertaking = (
   output: ServiceOutput,
@@ -114,7 +121,7 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
 
 /**
  * The errors for the next expected output, a notification that has arrived too late. The second is its symptom, by which earlier
- * baselines and waivers know it.
+ * waivers know it.
  * @param overtaker the output that has come first; undefined for the reply to the suite's own request
  */
 export function explainLateness(

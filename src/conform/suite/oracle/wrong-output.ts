@@ -2,7 +2,7 @@
  * Maps the wrong field of a server's reply to the violated rule, and to a message without case-specific values, by which reports
  * group failures.
  *
- * `due` is the spec's value, and `found` the server's. A mistake's `code` identifies it in waivers and baselines, and `cause` is
+ * `due` is the spec's value, and `found` the server's. A mistake's `code` identifies it in waivers, and `cause` is
  * its message.
  */
 import type { UnreadableAnswer } from '../../../client/recorded-events.js'
@@ -52,6 +52,13 @@ export function wrongField(
   }
   if (type === 'connected')
     return { rule: ofHandshake.get(path) ?? decided, ...of(type, 'the handshake response') }
+  // A positive timeout makes the response a welcome. `nameNegativeTimeout` describes a negative one.
+  if (type === 'refused' && path === 'timeOut')
+    return {
+      rule: decided,
+      ...of(type, 'the refusal'),
+      cause: 'a handshake is accepted that must be refused',
+    }
   if (type === 'refused') return { rule: decided, ...of(type, 'the refusal') }
   if (type === 'notification') return { rule: decided, ...of(type, 'a notification') }
   if (path === 'err' && due === 'NoAuth')

@@ -1,7 +1,7 @@
 /** Gives each conformance case one status, such as passed or skipped, so that all report formats show the same counts. */
 import { numbered } from '../../../base/text/format-numbers.js'
 import { causesOf } from '../causes.js'
-import { notReached } from '../oracle/deviation.js'
+import { notReached } from '../skip.js'
 import { skipped } from '../result.js'
 import { isWorse } from '../verdict.js'
 import type { Report, Status } from './report.js'
@@ -18,10 +18,7 @@ export type Counts = Readonly<Record<Status, number>>
 export function findStatuses({ statuses, results, waivers }: Report): readonly Status[] {
   if (statuses !== undefined) return statuses
   const unreached = new Set(causesOf(results, waivers).flatMap((cause) => cause.unreached))
-  const byOutcome = { kept: 'passed', broken: 'failed', skipped: 'skipped' } as const
-  return results.map((each) =>
-    isWorse(each) ? 'failed' : unreached.has(each) ? 'notReached' : byOutcome[each.outcome],
-  )
+  return results.map((each) => (isWorse(each) ? 'failed' : unreached.has(each) ? 'notReached' : each.outcome))
 }
 
 export function countStatuses(statuses: readonly Status[]): Counts {

@@ -8,7 +8,8 @@ import { findingsOf, isGenerated, lackedFeatures, ranToEnd, type Result } from '
 import { otherFiles } from '../storage/prepare-restart.js'
 import { isUnaccepted } from '../verdict.js'
 import { findGaps, ofInterruption, useAll } from './gaps.js'
-import type { ClassScore, Gap, Report } from './report.js'
+import type { ClassScore, Gap, Report, Status } from './report.js'
+import { findStatuses } from './case-counts.js'
 
 const ofServers = ['Essential', 'Exact', 'Peer', 'Files', 'Hardening'] as const
 
@@ -70,13 +71,16 @@ function scoreClass(
   if (missing.length === 0 && presumed?.missing.some(({ cases }) => cases !== undefined) === true)
     missing.push({ what: 'the rest of Essential' })
 
+  const statuses = findStatuses(report)
+  const count = (status: Status, belongs: (each: Result) => boolean) =>
+    results.filter((each, at) => statuses[at] === status && belongs(each)).length
   const decide = (): ClassScore['verdict'] => {
     const found = results.flatMap(findBinding)
     if (judged.size + failed.length === 0) return 'not tested'
     if (found.some((each) => isUnaccepted(each, waivers))) return 'not conformant'
     if (missing.length > 0) return 'incomplete'
     if (found.length === 0) return 'conformant'
-    return own.some(({ outcome }) => outcome === 'kept')
+    return own.some(({ outcome }) => outcome === 'passed')
       ? 'conformant with deviations'
       : 'only accepted failures'
   }
@@ -86,9 +90,12 @@ function scoreClass(
     verdict: decide(),
     cases: own.length,
     judged: judged.size,
-    passed: judged.size - failed.filter((each) => judged.has(each)).length,
-    failed: failed.length,
-    notRun: unjudged.length + omitted,
+    passed: count('passed', (each) => own.includes(each)),
+    failed: count('failed', (each) => (each.deviation ? classOf(each) === name : own.includes(each))),
+    notRun:
+      omitted +
+      count('skipped', (each) => unjudged.includes(each)) +
+      count('notReached', (each) => own.includes(each)),
     missing,
   }
 }
@@ -104,9 +111,9 @@ const isForSingleServer = ({ suite, case: of }: Result, all: readonly Result[]):
  * Only the class Files requires Apache's formats. An ensemble has cases of pauses of its own.
  */
 function isOptional(result: Result): boolean {
-  const { case: of, outcome, why, suite } = result
+  const { case: of, outcome, skip, suite } = result
   if (isGenerated(of.name)) return lackedFeatures(result).length === 0
-  if (outcome === 'broken') return of.isGenerated === true
-  if (why === otherFiles) return of.kind !== 'files'
+  if (outcome === 'failed') return of.isGenerated === true
+  if (skip === otherFiles) return of.kind !== 'files'
   return suite === 'ensemble' && serversOf(of) === 1 && serverActionsOf(of).includes('pause')
 }

@@ -1,6 +1,5 @@
 /**
  * Words a failure's `cause` for readers: a wrong outcome as a success or a failure, and a field's path as a part of the reply.
- * The cause itself stays as it is, because baselines without codes compare it.
  */
 import { type Deviation, errorsOf } from '../oracle/deviation.js'
 

@@ -1,66 +1,38 @@
 /** The lines about a baseline that the terminal and HTML reports share. */
 import { numbered } from '../../../base/text/format-numbers.js'
-import { cutTo } from '../../../base/text/wrap-lines.js'
-import { findFurther, listIntermittent } from './changes.js'
+import { keyOf } from '../baseline/baseline-file.js'
+import { findingsOf } from '../result.js'
+import { isWorse } from '../verdict.js'
 import { limited } from './phrases.js'
-import { countCases, type Problem } from './problems.js'
-import { otherChanges, type Report } from './report.js'
+import type { Report, Status } from './report.js'
+import { findStatuses } from './case-counts.js'
 
-const maxChanges = 5
-const maxHiddenRules = 20
-const maxCauseLength = 100
+const maxListed = 10
 
-/** What has changed since the baseline. The table of problems lists the new ones. */
-export function formatChanges(
-  report: Report,
-  problems: readonly Problem[],
-  showsAll: boolean,
-): readonly string[] {
-  const { results, absent, gone = [] } = report
-  if (absent === undefined) return []
-  const count = (standing: string) => results.filter(({ baseline }) => baseline?.standing === standing).length
-  const regressions =
-    problems.filter(({ standing }) => standing === 'failing').length + otherChanges(results).size
-  const [passing, further, added] = [count('better'), countCases(findFurther(report)), count('added')]
-  const parts = [
-    regressions > 0 && numbered(regressions, 'new problem'),
-    gone.length > 0 && `${numbered(gone.length, 'problem')} gone`,
-    passing > 0 && `${numbered(passing, 'more case')} passed`,
-    further > 0 && `${numbered(further, 'case')} got further`,
-    added > 0 && `${numbered(added, 'case')} added to the suite`,
-    count('new') > 0 && `${numbered(count('new'), 'case')} without an earlier result`,
-    absent > 0 && `${numbered(absent, 'case')} not in this run`,
-  ].filter(Boolean)
-  if (parts.length === 0) return []
-  const revealed = problems.filter(({ main }) => main.example.baseline?.isFurther === true)
-  const list = (lines: readonly string[]) =>
-    limited(lines, showsAll ? Infinity : maxChanges).map((line) => `  ${cutTo(line, maxCauseLength)}`)
-  const isOutdated = gone.length + passing + further + added > 0
-  return [
-    `since the baseline: ${parts.join(', ')}`,
-    ...list(gone.map(({ rule, why, cause = why }) => `gone: ${cause} (${rule})`)),
-    ...list(revealed.map(({ main }) => `hidden before: ${main.text} (${main.rule})`)),
-    ...(isOutdated ? ['  record the baseline again, or these cases can regress without failing a run'] : []),
-  ]
-}
-
-export function formatIntermittent(report: Report): readonly string[] {
-  const causes = new Set(listIntermittent(report).map(({ rule, why, cause = why }) => `${cause} (${rule})`))
-  const lines =
-    causes.size === 0
+/** What has improved since the baseline, and what it accepts. The table of problems lists the regressions. */
+export function formatChanges(report: Report, showsAll: boolean): readonly string[] {
+  const { results, fixed } = report
+  if (fixed === undefined) return []
+  const list = (title: string, lines: readonly string[]) =>
+    lines.length === 0
       ? []
-      : [`intermittent, and accepted by a baseline in any case: ${[...causes].join('; ')}`]
-  return report.repeats === 1
-    ? [...lines, '--repeat ended after the first run, because the server stayed down']
-    : lines
-}
-
-export function formatHidden({ hidden = [] }: Report, showsAll: boolean): readonly string[] {
-  if (hidden.length === 0) return []
-  const shown = showsAll ? hidden : hidden.slice(0, maxHiddenRules)
-  const rest =
-    shown.length === hidden.length ? '' : ` and ${hidden.length - shown.length} more (--details lists all)`
+      : [title, ...limited(lines, showsAll ? Infinity : maxListed).map((line) => `  ${line}`)]
+  const flaky = results.filter((each) => each.isIntermittent === true && findingsOf(each).some(isWorse))
+  const statuses = findStatuses(report)
+  const count = (status: Status) =>
+    results.filter((each, at) => statuses[at] === status && each.baseline?.standing === 'known').length
+  const ended = count('notReached') === 0 ? '' : `, and ${count('notReached')} more to end early`
+  const expected = count('failed')
   return [
-    `hidden behind known failures or missing features, where a regression may go unnoticed: ${shown.join(', ')}${rest}`,
+    ...list('now passing; add --update, so that they have to keep passing:', fixed.map(keyOf)),
+    ...list(
+      'passing only at times; add --update with --repeat to record them as flaky:',
+      flaky.map((each) => each.case.name),
+    ),
+    ...(expected + count('notReached') === 0
+      ? []
+      : [
+          `${numbered(expected, 'case')} expected to fail${ended}; a regression inside such a case goes unnoticed`,
+        ]),
   ]
 }

@@ -2,11 +2,12 @@
 import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
-import { lackedFeatures, notOffered } from '../result.js'
+import { lackedFeatures } from '../result.js'
 import { findStatuses } from './case-counts.js'
 import type { UntestedParts } from './not-tested.js'
 import { formatShare } from './pair-coverage.js'
 import type { Report } from './report.js'
+import { notOffered } from '../skip.js'
 
 const maxSkipLines = 5
 
@@ -29,10 +30,9 @@ export function formatCoverage(report: Report, width: number): readonly string[]
 /** The most frequent reasons. Missing features share one line. */
 export function formatSkips(report: Report): readonly string[] {
   const statuses = findStatuses(report)
-  const reasons = report.results.flatMap(({ why }, at) => (statuses[at] === 'skipped' ? why! : []))
-  const lacking = reasons.flatMap((why) => lackedFeatures({ why }))
-  const ofFeatures = `${notOffered} ${[...new Set(lacking)].join(', ')}`
-  const groups = [...groupBy(reasons, (why) => (why.startsWith(notOffered) ? ofFeatures : why))].sort(
+  const all = report.results.filter((_, at) => statuses[at] === 'skipped')
+  const ofFeatures = notOffered([...new Set(all.flatMap(lackedFeatures))]).text
+  const groups = [...groupBy(all, ({ skip, why }) => (skip!.kind === 'missing' ? ofFeatures : why!))].sort(
     ([, a], [, b]) => b.length - a.length,
   )
   const rest = groups.length > maxSkipLines ? groups.splice(maxSkipLines - 1) : []

@@ -3,7 +3,7 @@ import type { Look, Paint } from '../../../base/text/colors.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
-import type { Result } from '../result.js'
+import { type Result, withoutRules } from '../result.js'
 import { suggestWaivers } from '../suggest-waivers.js'
 import { limited, namesShown } from './phrases.js'
 import type { Problem } from './problems.js'
@@ -22,7 +22,7 @@ interface Layout extends Look {
 }
 
 export function formatProblem(
-  { standing, main, related, suites }: Problem,
+  { standing, main, related, suites, cost }: Problem,
   layout: Layout,
 ): readonly string[] {
   const { paint, width, showsDetails, namesSuites } = layout
@@ -31,7 +31,7 @@ export function formatProblem(
   const { why, allowed, line } = example.deviation!
   const label = !isExcused ? levelOf(example).toUpperCase() : waived === undefined ? 'KNOWN' : 'WAIVED'
   const waivers = isExcused ? [] : suggestWaivers([main, ...related].flatMap((each) => each.results))
-  const isOne = results.length === 1
+  const isOne = cost === 1
   const ended = new Set(unreached)
   const others = results.filter((each) => each.case.name !== name && !ended.has(each))
   const omitted = showsDetails ? 0 : Math.max(0, example.transcript.length - maxTranscriptLines)
@@ -40,8 +40,8 @@ export function formatProblem(
     cutTo(`${each.rule}, ${numbered(each.cost, 'case')}: ${each.text}`, width - 11),
   )
   return [
-    `${(standing === 'failing' ? paint.bad : paint.old)(label)} ${paint.strong(isOne ? name : `${rule}: ${text}`)}`,
-    ...(isOne ? [] : [`  ${results.length} cases, for example ${name}`]),
+    `${(standing === 'failing' ? paint.bad : paint.old)(label)} ${paint.strong(`${rule}: ${isOne ? withoutRules(name) : text}`)}`,
+    ...(isOne ? [] : [`  ${cost} cases affected, for example ${name}`]),
     `  ${paint.faint(`${file}${line === undefined ? '' : `:${line}`}`)}`,
     ...(omitted === 0 ? [] : [`    … ${numbered(omitted, 'earlier line')} (--details shows them)`]),
     ...example.transcript

@@ -2,8 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { serverActionsOf, serversOf } from '../case.js'
-import { notReached } from '../oracle/deviation.js'
-import { interrupted, lackedFeatures, mayHarm, type Result, writesOutside } from '../result.js'
+import { lackedFeatures, type Result } from '../result.js'
 import { needsReaping } from '../target/configured.js'
 import type { Gap, Report } from './report.js'
 
@@ -27,14 +26,15 @@ export function findGaps(unjudged: readonly Result[], { args = [], without = [] 
 }
 
 /** A skip names only the first thing that its case lacks. The remedy has to provide all that the case needs. */
-function explain({ case: of, why, suite }: Result, args: readonly string[]): Gap {
-  if (why === undefined || why.startsWith(notReached(''))) return { what: 'what a problem has prevented' }
-  if (why === interrupted) return ofInterruption
-  const [, what = why, remedy] = /^(.*?) \(((?:use|name) .*)\)$/.exec(why) ?? []
+function explain({ case: of, skip, suite }: Result, args: readonly string[]): Gap {
+  if (skip === undefined || skip.kind === 'prevented') return { what: 'what a problem has prevented' }
+  if (skip.kind === 'interrupted') return ofInterruption
+  const { kind, text, remedy } = skip
   const actions = serverActionsOf(of)
   if (suite === 'ensemble' && of.kind === 'files') return { what: 'a single server', remedy: useAll }
-  if (remedy === undefined) return { what: `a part, since ${why}` }
-  if (remedy.includes('--configured') && !needsReaping(of)) return { what: 'a setting', remedy }
+  if (remedy === undefined) return { what: `a part, since ${text}` }
+  if ((kind === 'unconfigured' || kind === 'unsuitable') && !needsReaping(of))
+    return { what: 'a setting', remedy }
   if (serversOf(of) > 1)
     return { what: suite === 'server' ? 'an ensemble' : 'restarts', remedy: `${useLaunch} --servers 3` }
   if (needsReaping(of)) {
@@ -44,7 +44,7 @@ function explain({ case: of, why, suite }: Result, args: readonly string[]): Gap
   }
   if (actions.length > 0)
     return { what: actions.includes('pause') ? 'pauses' : 'restarts', remedy: useLaunch }
-  return { what: why === mayHarm || why === writesOutside ? 'destructive requests' : what, remedy }
+  return { what: kind === 'destructive' ? 'destructive requests' : text, remedy }
 }
 
 /** One line for the gaps of each remedy. */

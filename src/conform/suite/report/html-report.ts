@@ -12,10 +12,10 @@ import type { Cause } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
-import type { Result } from '../result.js'
+import { type Result, withoutRules } from '../result.js'
 import { failsRun } from '../verdict.js'
 import { countStatuses, findStatuses, formatCounts, statusNames } from './case-counts.js'
-import { formatChanges, formatHidden, formatIntermittent } from './format-changes.js'
+import { formatChanges } from './format-changes.js'
 import { buildClassTable, buildProblemTable, formatKnown, groupBySubsystem, type Row } from './scorecard.js'
 import { escapeMarkup as text } from '../../../base/text/escape-markup.js'
 import {
@@ -81,7 +81,6 @@ export function htmlReport(report: Report): string {
     ...folded('tolerated', 'Deviations from a SHOULD, or in new cases'),
     ...folded('known', 'Known from the baseline'),
     ...folded('waived', 'Waived'),
-    ...fold('Hidden rules', formatList(formatHidden(report, true))),
     ...(report.pairs ?? []).flatMap((each) =>
       fold(formatShare(each), [`<p>Not run: ${text(each.notRun.join(', ') || 'none')}</p>`]),
     ),
@@ -95,14 +94,14 @@ export function htmlReport(report: Report): string {
 }
 
 function formatHeader(report: Report, name: string, problems: readonly Problem[]): readonly string[] {
-  const { results, verdict, seconds, isPartial, absent, outages = [] } = report
+  const { results, verdict, seconds, isPartial, fixed, outages = [] } = report
   const failing = problems.filter(({ standing }) => standing === 'failing')
   const found = numbered(
     failing.length + otherChanges(results).size,
-    absent === undefined ? 'problem' : 'new problem',
+    fixed === undefined ? 'problem' : 'new problem',
   )
   const headings = [
-    `<h1 class="good">${`Passed: ${formatVerdict(report)}`.replace(': passed', '')}</h1>`,
+    `<h1 class="good">${formatVerdict(report).replace(/^./, (first) => first.toUpperCase())}</h1>`,
     `<h1 class="bad">Failed: ${verdict}, ${found}</h1>`,
     '<h1 class="warn">No verdict: incomplete</h1>',
   ] as const
@@ -110,7 +109,7 @@ function formatHeader(report: Report, name: string, problems: readonly Problem[]
     ...(isPartial === true ? ['The run ended early.'] : []),
     ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
   ]
-  const changes = formatChanges(report, problems, true)
+  const changes = formatChanges(report, true)
   const rows = buildProblemTable(problems, report)
   return [
     headings[exitCodeOf(report)],
@@ -141,7 +140,6 @@ function formatScope(report: Report, problems: readonly Problem[]): readonly str
   const accepted = countFailures(problems.filter(({ standing }) => standing !== 'failing'))
   const notes = [
     ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
-    ...formatIntermittent(report),
     ...(report.leftOut === undefined ? [] : [`--quick leaves out ${report.leftOut}.`]),
     `Tested against edition ${readSpecEdition()} of the spec.`,
     ...formatVariant(report.variant),
@@ -195,7 +193,10 @@ const formatName = ({ suite, case: { name } }: Result): string => (suite ? `${na
 
 /** A failure without a general description (`cause`) is titled by its case: its bare finding, such as a packet, says little. */
 const formatTitle = ({ rule, text: found, example }: Cause): string =>
-  cutTo(example.deviation!.cause === undefined ? example.case.name : `${rule}: ${found}`, maxTitleLength)
+  cutTo(
+    `${rule}: ${example.deviation!.cause === undefined ? withoutRules(example.case.name) : found}`,
+    maxTitleLength,
+  )
 
 function notTestedOf({ notTested }: Report): string[] {
   if (notTested === undefined) return []
@@ -231,6 +232,8 @@ function formatChange(change: string, results: readonly Result[]): string {
 const formatOthers = (results: readonly Result[]): readonly string[] =>
   fold(`Also in ${numbered(results.length, 'case')}`, formatList(results.map(formatName)))
 
+const withCodeSpans = (markdown: string): string => text(markdown).replaceAll(/`([^`]+)`/g, '<code>$1</code>')
+
 function formatCause({ example, results, waived, isExcused }: Cause): readonly string[] {
   const { case: of, deviation, transcript, baseline } = example
   const { why, allowed } = deviation!
@@ -244,7 +247,9 @@ function formatCause({ example, results, waived, isExcused }: Cause): readonly s
     Waived: waived,
     Before: baseline?.text,
     'To waive': isExcused ? undefined : suggestWaivers(results).join('\n'),
-  }).flatMap(([name, value]) => (value ? [`<dt>${text(name)}</dt><dd>${text(value)}</dd>`] : []))
+  }).flatMap(([name, value]) =>
+    value ? [`<dt>${text(name)}</dt><dd>${value === clause ? withCodeSpans(value) : text(value)}</dd>`] : [],
+  )
   const block = (lines: readonly string[]) =>
     lines.length === 0 ? [] : [`<pre>${text(lines.join('\n'))}</pre>`]
   const earlier = transcript.slice(0, -maxOpenLines)
@@ -274,11 +279,11 @@ function formatCases(report: Report, problems: readonly Problem[]): readonly str
     const standing = standings.get(result)
     const status = statuses.get(result)!
     const word = standing && status === 'failed' ? standingNames[standing] : statusNames[status]
-    const color = failsRun(result, waivers) ? ' class="bad"' : outcome === 'kept' ? ' class="good"' : ''
+    const color = failsRun(result, waivers) ? ' class="bad"' : outcome === 'passed' ? ' class="good"' : ''
     return `<tr><td${color}>${word}</td><td>${text(why === undefined ? of.name : `${of.name} (${why})`)}</td></tr>`
   }
   return [...groupBy(results, (each) => each.case.file)].flatMap(([file, own]) => {
-    const others = own.filter(({ outcome }) => outcome !== 'kept')
+    const others = own.filter(({ outcome }) => outcome !== 'passed')
     const listed = own.length > maxListed ? others.slice(0, maxListed) : own
     return fold(`${file}: ${own.length - others.length} of ${own.length} passed`, [
       `<table>${listed.map(formatRow).join('')}</table>`,

@@ -2,18 +2,16 @@
 import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { causesOf } from '../causes.js'
 import { classOf, clauseOf, levelOf } from '../oracle/clauses.js'
-import { choicesOf, findingsOf } from '../result.js'
+import { choicesOf, findingsOf, idOf, type Result } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { countStatuses, findStatuses } from './case-counts.js'
-import { listIntermittent } from './changes.js'
 import { scoreClasses } from './class-scores.js'
 import { findConsequence } from './consequences.js'
-import { currentEdition } from './editions.js'
+import { currentEdition } from '../baseline/load-baseline.js'
 import { countBySubsystem, findKnownIn } from './scorecard.js'
-import { findMissingFeatures } from './missing-features.js'
-import { countCases, findProblems, suitesOf } from './problems.js'
+import { countCases, findProblems } from './problems.js'
 import type { Report } from './report.js'
-import { failureOf } from './way-of-failing.js'
+import { keyOf } from '../baseline/baseline-file.js'
 
 export function jsonReport(run: Report): string {
   const {
@@ -46,9 +44,7 @@ export function jsonReport(run: Report): string {
     subsystems: countBySubsystem(run),
     problems: listProblems(run),
     repeats: run.repeats,
-    intermittent: listIntermittent(run).map(({ suite, rule, code, cause }) => ({ suite, rule, code, cause })),
-    gone: run.gone?.map(({ rule, code, why, cause = why }) => ({ rule, code, cause })),
-    hidden: run.hidden,
+    fixed: run.fixed?.map(keyOf),
     outages: outages.map(({ suite, text, isPermanent, cases }) => ({
       suite,
       why: `the server ${text}`,
@@ -75,13 +71,16 @@ export function jsonReport(run: Report): string {
       const { name, rules, file, source } = of
       return {
         suite,
+        id: idOf(name),
         name,
         rules,
         file,
         source,
-        outcome,
+        outcome: storedOutcomes[outcome],
+        isIntermittent: result.isIntermittent,
         seconds: round(result.seconds),
         why,
+        skip: result.skip?.kind,
         omitted: result.omitted,
         differsFromSpec: result.differsFromSpec,
         baseline,
@@ -111,34 +110,28 @@ export function jsonReport(run: Report): string {
 }
 
 function listProblems(run: Report): readonly object[] {
-  const failures = findProblems(run.results, run.waivers).map(
-    ({ standing, main, related, suites, results }) => ({
-      standing,
-      cause: main.text,
-      rule: main.rule,
-      clause: clauseOf(main.example)?.id,
-      class: classOf(main.example),
-      // Readers expect a string in each Essential problem.
-      consequence: findConsequence(main.example) ?? (classOf(main.example) === 'Essential' ? '' : undefined),
-      knownIn: findKnownIn({ results }, run),
-      suites,
-      cases: countCases(results),
-      related: related.map(({ text, rule }) => ({ cause: text, rule })),
-    }),
-  )
-  const features = findMissingFeatures(run.results).map(({ feature, text, rule, results }) => ({
-    standing: run.requiredFeatures?.includes(feature) === true ? 'failing' : 'tolerated',
-    cause: text,
-    feature,
-    rule,
-    class: 'Essential',
-    consequence: '',
-    suites: suitesOf(results),
-    cases: results.length,
-    related: [],
+  return findProblems(run.results, run.waivers).map(({ standing, main, related, suites, results }) => ({
+    standing,
+    cause: main.text,
+    feature: main.example.case.feature,
+    rule: main.rule,
+    clause: clauseOf(main.example)?.id,
+    class: classOf(main.example),
+    // Readers expect a string in each Essential problem.
+    consequence: findConsequence(main.example) ?? (classOf(main.example) === 'Essential' ? '' : undefined),
+    knownIn: findKnownIn({ results }, run),
+    suites,
+    cases: countCases(results),
+    related: related.map(({ text, rule }) => ({ cause: text, rule })),
   }))
-  const isFailing = ({ standing }: { readonly standing: string }) => standing === 'failing'
-  return [...features.filter(isFailing), ...failures, ...features.filter((each) => !isFailing(each))]
+}
+
+/** Programs read these words. */
+const storedOutcomes = { passed: 'kept', failed: 'broken', skipped: 'skipped' } as const
+
+function failureOf({ deviation }: Result): object {
+  const { rule, code, why, allowed, line, cause, isDetail = false } = deviation!
+  return { rule, code, why, allowed, line, cause, isDetail }
 }
 
 const round = (seconds: number): number => Math.round(seconds * 1000) / 1000

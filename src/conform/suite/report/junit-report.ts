@@ -34,9 +34,9 @@ export function junitReport(report: Report): string {
 
 function countsOf(results: readonly Result[], waivers: Report['waivers']): string {
   const failures = results.filter(
-    (each) => isWorse(each) || (each.outcome === 'broken' && excuseOf(each, waivers) === undefined),
+    (each) => isWorse(each) || (each.outcome === 'failed' && excuseOf(each, waivers) === undefined),
   )
-  const skipped = results.filter((each) => each.outcome !== 'kept' && !failures.includes(each))
+  const skipped = results.filter((each) => each.outcome !== 'passed' && !failures.includes(each))
   return `tests="${results.length}" failures="${failures.length}" skipped="${skipped.length}"`
 }
 
@@ -47,7 +47,7 @@ function caseOf(result: Result, file: string, waivers: Report['waivers']): strin
     const message = escapeMarkup(result.baseline!.text)
     return [`${opening}>`, `      <failure type="baseline" message="${message}"/>`, '    </testcase>']
   }
-  if (outcome === 'kept') return [`${opening}/>`]
+  if (outcome === 'passed') return [`${opening}/>`]
   const reason = outcome === 'skipped' ? why : excuseOf(result, waivers)
   if (reason !== undefined)
     return [`${opening}>`, `      <skipped message="${escapeMarkup(reason)}"/>`, '    </testcase>']

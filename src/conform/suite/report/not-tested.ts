@@ -43,7 +43,7 @@ export function findNotTested(results: readonly Result[]): UntestedParts {
   const pages = untouched(binding, pageOf)
   const ofOtherPages = binding.filter((rule) => !pages.includes(pageOf(rule)))
   const unchecked = results
-    .filter((each) => each.outcome === 'kept')
+    .filter((each) => each.outcome === 'passed')
     .flatMap((each) => (each.unchecked ?? []).map((text) => `${each.case.name}: ${text}`))
   return {
     of: binding.length,

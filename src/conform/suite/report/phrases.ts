@@ -1,11 +1,11 @@
 /** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
 import { amount, numbered } from '../../../base/text/format-numbers.js'
 import { groupBy } from '../../../base/collections/group-by.js'
-import { notOffered } from '../result.js'
+import { isCrash } from '../oracle/deviation.js'
+import { findingsOf, lackedFeatures } from '../result.js'
 import { scoreClasses } from './class-scores.js'
 import { formatCommand } from './lost-server.js'
-import { findMissingFeatures } from './missing-features.js'
-import type { Problem, Standing } from './problems.js'
+import { countCases, type Problem, type Standing } from './problems.js'
 import {
   type ClassScore,
   exitCodeOf,
@@ -14,6 +14,7 @@ import {
   type Report,
   type SuiteOutage,
 } from './report.js'
+import { classOfCase } from '../case-class.js'
 
 /** The number of cases, waivers or outages that a list names. */
 export const namesShown = 3
@@ -26,6 +27,10 @@ const findEssential = (report: Report): ClassScore | undefined =>
 
 /** The verdict for readers. A run that has left out Essential cases has passed, but doesn't show that the server is conformant. */
 export function formatVerdict(report: Report): string {
+  const hasCrashed = report.results
+    .flatMap(findingsOf)
+    .some(({ deviation }) => deviation && isCrash(deviation))
+  if (hasCrashed && exitCodeOf(report) === 0) return 'no new failure, but the server crashed or froze'
   const isComplete = (findEssential(report)?.missing.length ?? 0) === 0
   return isComplete ? report.verdict : report.verdict.replace(/^conformant/, 'passed')
 }
@@ -42,7 +47,11 @@ export function formatEssential(report: Report): readonly string[] {
   const prevented = sum(missing.filter(({ remedy }) => remedy === undefined))
   const runnable = sum(missing) - prevented
   const launch = report.args?.find((_, at, all) => all[at - 1] === '--launch') ?? 'COMMAND {config}'
-  const lacking = findMissingFeatures(report.results).map(({ feature }) => feature)
+  const lacking = [
+    ...new Set(
+      report.results.filter((each) => classOfCase(each.case) === 'Essential').flatMap(lackedFeatures),
+    ),
+  ]
   const obstacles = lacking.length === 0 ? 'failures' : `failures or missing features (${lacking.join(', ')})`
   const parts = [
     counts,
@@ -54,8 +63,7 @@ export function formatEssential(report: Report): readonly string[] {
 
 /** The reason for the verdict; undefined if all cases that ran have passed. */
 export function formatReason(report: Report, problems: readonly Problem[]): string | undefined {
-  const { results, requiredFeatures = [] } = report
-  if (requiredFeatures.length > 0) return `${notOffered} ${requiredFeatures.join(', ')}`
+  const { results } = report
   const [first, ...others] = problems.filter(({ main }) => !main.isExcused)
   // A regression against the baseline that is no violation, such as a newly skipped case.
   const [change] = otherChanges(results).keys()
@@ -65,6 +73,7 @@ export function formatReason(report: Report, problems: readonly Problem[]): stri
     const rest = others.length === 0 ? '' : `, ${numbered(others.length, 'other problem')} ${where}`
     return `${first.main.text} (${first.main.rule}). ${first.cost} of ${numbered(results.length, 'case')} affected${rest}`
   }
+  if (problems.length > 0 && report.fixed !== undefined) return undefined
   if (problems.length > 0) return `no new failures; ${countFailures(problems).join(', ')}`
   if (results.some(({ outcome }) => outcome !== 'skipped')) return undefined
   const [max] = [...groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
@@ -81,7 +90,7 @@ export const standingNames: Readonly<Record<Standing, string>> = {
 /** The failed cases by standing: `2 failed`, `45 waived`. */
 export const countFailures = (problems: readonly Problem[]): readonly string[] =>
   [...groupBy(problems, ({ standing }) => standing)].map(
-    ([standing, own]) => `${own.flatMap(({ results }) => results).length} ${standingNames[standing]}`,
+    ([standing, own]) => `${countCases(own.flatMap(({ results }) => results))} ${standingNames[standing]}`,
   )
 
 const maxSubjectLength = 80

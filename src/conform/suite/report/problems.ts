@@ -7,7 +7,7 @@ import { type Deviation, errorsOf, statFieldOf } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
 import { failsRun, type Waivers } from '../verdict.js'
 import { byHarm } from './consequences.js'
-import { outlineOf } from './way-of-failing.js'
+import { outlineOf } from '../oracle/failure-code.js'
 
 /** Only the first fails a run. `tolerated` is a deviation from a SHOULD. */
 const standings = ['failing', 'tolerated', 'known', 'waived'] as const

@@ -1,15 +1,13 @@
 /** The data of a conformance report, from which all formats are written (terminal, JSON, JUnit, TAP, HTML), and its exit code. */
 import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
-import type { Result, Suite } from '../result.js'
+import type { BehavioursBySuite, Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
-import type { BehavioursBySuite } from './behaviours.js'
-import type { IntermittentFailure } from './earlier-run.js'
 import type { UntestedParts } from './not-tested.js'
 import type { PairCoverage } from './pair-coverage.js'
 import type { VariantSummary } from './variant-summary.js'
-import type { Failure } from './way-of-failing.js'
+import type { Entry } from '../baseline/baseline-file.js'
 
 export interface Report {
   /** The server under test as its user named it: an address or a command. */
@@ -30,8 +28,6 @@ export interface Report {
   readonly without?: readonly string[] | undefined
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'
-  /** The missing features that fail the run. */
-  readonly requiredFeatures?: readonly string[]
   readonly waivers: Waivers
   /** The shipped waivers of Apache's releases, by their names for `--waive`. They only label problems. */
   readonly findings?: ReadonlyMap<string, Waivers>
@@ -43,14 +39,8 @@ export interface Report {
   readonly isPartial?: boolean
   readonly notTested?: UntestedParts
   readonly pairs?: readonly PairCoverage[]
-  /** With a baseline: the number of its cases that this run lacks. */
-  readonly absent?: number
-  /** With a baseline: its problems that no longer occur. */
-  readonly gone?: readonly Failure[]
-  /** With a baseline: its intermittent failures. */
-  readonly intermittent?: readonly IntermittentFailure[]
-  /** With a baseline: the rules that its failures hide. */
-  readonly hidden?: readonly string[]
+  /** With a baseline: its lines whose cases, probes or features now work. */
+  readonly fixed?: readonly Entry[]
   /** With `--repeat`: the number of runs, which is lower if the server was lost. */
   readonly repeats?: number | undefined
   readonly outages?: readonly SuiteOutage[] | undefined
@@ -66,11 +56,11 @@ export interface ClassScore {
   readonly cases: number
   /** Its cases that ran to their end, or to a failure that counts for this class. */
   readonly judged: number
-  /** Its judged cases without such a failure. */
+  /** Its cases that passed. */
   readonly passed: number
-  /** Its other judged cases, and the cases of other classes that violate this one. */
+  /** The failed cases whose gravest failure is of this class, so that each counts once. */
   readonly failed: number
-  /** Its cases that were not selected, or not judged. */
+  /** Its cases that were not selected, skipped or not reached. */
   readonly notRun: number
   /** Empty if the verdict covers the whole class. */
   readonly missing: readonly Gap[]
@@ -89,6 +79,8 @@ export interface UnselectedCases {
   /** The class of each case. */
   readonly classes: readonly ConformanceClass[]
   readonly remedy: string
+  /** Whether a flag selects cases. It may have left out only combinations, which `classes` omits. */
+  readonly isNarrowed?: boolean
 }
 
 export interface SuiteOutage extends Outage {

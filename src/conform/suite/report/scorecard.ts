@@ -2,14 +2,13 @@
 import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
-import { clauseOf, levelOf } from '../oracle/clauses.js'
+import { levelOf } from '../oracle/clauses.js'
 import { titleOf } from '../result.js'
 import { violatedRules, ownWaiverOf } from '../verdict.js'
 import { type Counts, countStatuses, findStatuses, statusNames } from './case-counts.js'
 import { findConsequence } from './consequences.js'
 import { scoreClasses } from './class-scores.js'
 import { formatGaps } from './gaps.js'
-import { findMissingFeatures } from './missing-features.js'
 import type { Problem } from './problems.js'
 import type { Report, Status } from './report.js'
 
@@ -51,19 +50,10 @@ export const buildSubsystemTable = (report: Report): readonly Row[] => [
   })),
 ]
 
-/** The missing Essential features and the open problems; empty if there are none. */
+/** The open problems; empty if there are none. */
 export function buildProblemTable(problems: readonly Problem[], report: Report): readonly Row[] {
-  const features = findMissingFeatures(report.results)
-  const rowsOfFeatures = (areRequired: boolean) =>
-    features
-      .filter(({ feature }) => (report.requiredFeatures ?? []).includes(feature) === areRequired)
-      .map(({ text }) => ({ cells: ['Essential', '-', text] }))
-  const rows = [
-    ...rowsOfFeatures(true),
-    ...openProblems(problems).map((problem) => ({ cells: buildProblemRow(problem, report), problem })),
-    ...rowsOfFeatures(false),
-  ]
-  return rows.length === 0 ? [] : [{ cells: ['class', 'clause', 'problem'] }, ...rows]
+  const rows = openProblems(problems).map((problem) => ({ cells: buildProblemRow(problem, report), problem }))
+  return rows.length === 0 ? [] : [{ cells: ['class', 'rule', 'problem'] }, ...rows]
 }
 
 /** The release of Apache whose shipped waivers cover a problem, the newest first. */
@@ -79,7 +69,7 @@ const openProblems = (problems: readonly Problem[]): readonly Problem[] =>
 
 const maxCauseLength = 80
 
-/** The class, the clause, and what is wrong. */
+/** The class, the rule, and what is wrong. */
 function buildProblemRow(problem: Problem, report: Report): readonly string[] {
   const { example, rule, text } = problem.main
   const consequence = findConsequence(example)
@@ -90,7 +80,7 @@ function buildProblemRow(problem: Problem, report: Report): readonly string[] {
   ]
   // A finding without a text of its own, such as a packet, means little without its case.
   const found = example.deviation!.cause === undefined ? `fails "${titleOf(example.case.name)}"` : text
-  return [problem.class, clauseOf(example)?.id ?? rule, cutTo(found, maxCauseLength) + marks.join('')]
+  return [problem.class, rule, cutTo(found, maxCauseLength) + marks.join('')]
 }
 
 /** A hint at the Apache release whose shipped waivers (`report.findings`) cover the most open problems. */
@@ -104,6 +94,6 @@ export function formatKnown(problems: readonly Problem[], report: Report): reado
     .sort((a, b) => b.known - a.known)
   if (best === undefined || best.known === 0) return []
   return [
-    `known in Apache ZooKeeper (docs/findings.md): ${best.known} of ${numbered(open.length, 'problem')}, which --waive ${best.name} accepts`,
+    `known in Apache ZooKeeper (docs/deviations.md): ${best.known} of ${numbered(open.length, 'problem')}, which --waive ${best.name} accepts`,
   ]
 }

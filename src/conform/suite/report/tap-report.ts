@@ -26,7 +26,7 @@ export function tapReport(report: Report): string {
         '  ...',
       )
     else if (outcome === 'skipped') lines.push(`ok ${at + 1} - ${name} # SKIP ${why!}`)
-    else if (outcome === 'kept') lines.push(`ok ${at + 1} - ${name}`)
+    else if (outcome === 'passed') lines.push(`ok ${at + 1} - ${name}`)
     else {
       const excuse = excuseOf(result, waivers)
       lines.push(

@@ -3,7 +3,7 @@
  * problem, and the transcripts of the most harmful ones. A run that passes gets a few lines. `--details` adds everything else.
  *
  * A `Cause` groups the cases that fail in the same way. A `Problem` is a main cause with its related ones. A failure is "excused"
- * if the user has waived it, or if the baseline (the report of an earlier run) has it too.
+ * if the user has waived it, or if the baseline expects it.
  */
 import { readSpecEdition } from '../../../base/io/read-rules.js'
 import type { Look, Paint } from '../../../base/text/colors.js'
@@ -12,9 +12,9 @@ import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
 import { causesOf } from '../causes.js'
 import { hidesEssential } from '../essential-run.js'
 import { choicesOf } from '../result.js'
-import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
+import { unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import { formatCounts } from './case-counts.js'
-import { formatChanges, formatHidden, formatIntermittent } from './format-changes.js'
+import { formatChanges } from './format-changes.js'
 import { formatCoverage, formatSkips } from './format-coverage.js'
 import { formatProblem, listed } from './format-problem.js'
 import { adviseNextRun, casesInFlight } from './lost-server.js'
@@ -28,7 +28,7 @@ import {
   namesShown,
   shortenSubject,
 } from './phrases.js'
-import { findProblems, type Problem, suitesOf } from './problems.js'
+import { countCases, findProblems, type Problem, suitesOf } from './problems.js'
 import { exitCodeOf, isThroughClients, otherChanges, type Report } from './report.js'
 import {
   buildClassTable,
@@ -55,7 +55,7 @@ export function formatReport(report: Report, look: Look, showsDetails = false): 
   )
   const reason = formatReason(report, problems)
   const headline = reason === undefined ? [] : [`${paintVerdict(report, paint)}: ${paint.strong(reason)}`]
-  const changes = formatChanges(report, all, showsDetails)
+  const changes = formatChanges(report, showsDetails)
   const blocks = isBrief(report, showsDetails)
     ? [...headline, ...changes, ...formatTolerated(report, all, problems, paint)]
     : [
@@ -120,12 +120,8 @@ export function formatSummary(report: Report, { paint, width }: Look, showsDetai
   const brief = isBrief(report, showsDetails)
   const outside = results.filter(({ isOutsideClass }) => isOutsideClass).length
   const unchecked = (notTested?.unchecked ?? []).map((each) => `not checked in ${each}`)
-  const lines = [
-    ...formatOutages(report),
-    ...formatExcused(report, width),
-    ...formatIntermittent(report),
-    ...formatHidden(report, showsDetails),
-    ...(results.some((each) => isWorse(each) && each.outcome === 'broken') ? [adviseOnRaces(report)] : []),
+  const inventory = () => [
+    ...formatWaived(report, width),
     ...(outside === 0
       ? []
       : [`${numbered(outside, 'failure')} outside the class Essential (--details shows them)`]),
@@ -140,7 +136,14 @@ export function formatSummary(report: Report, { paint, width }: Look, showsDetai
     ...formatVariant(variant),
     `tested against edition ${readSpecEdition()} of the spec${showsDetails ? '' : '; --details lists what was skipped or not tested'}`,
     ...(brief ? formatEssential(report) : formatScorecard(report, paint, showsDetails)),
+  ]
+  // With a baseline, only what has changed is news.
+  const showsInventory = report.fixed === undefined || showsDetails || report.verdict === 'incomplete'
+  const lines = [
+    ...(showsInventory || !brief ? formatOutages(report) : []),
+    ...(showsInventory ? inventory() : []),
     ...formatKnown(problems, report),
+    ...(report.repeats === 1 ? ['--repeat ended after the first run, because the server stayed down'] : []),
     ...adviseNextRun(report),
     `${shortenSubject(subject)}: ${paintVerdict(report, paint)}${variant ? ` (variant ${variant.id})` : ''}. ${formatCounts(report)}, ${duration(seconds)}`,
   ]
@@ -156,7 +159,7 @@ function formatScorecard(report: Report, paint: Paint, showsDetails: boolean): r
     ? [buildSubsystemTable(report), classes]
     : [
         classes.flatMap((row, at) =>
-          at < 2 ? row : row.cells[1] === 'not tested' ? [] : { cells: row.cells },
+          at < 2 ? row : row.cells[2] === '0' && row.cells[3] === '0' ? [] : { cells: row.cells },
         ),
       ]
   return ['', ...tables.flatMap((rows) => [...formatTable(rows, paint), ''])]
@@ -174,31 +177,16 @@ function formatTable(rows: readonly Row[], paint: Paint): readonly string[] {
 const paintVerdict = (report: Report, { good, bad, old }: Paint): string =>
   ([good, bad, old] as const)[exitCodeOf(report)](formatVerdict(report))
 
-/** Only `zoospec conform` has `--repeat`. */
-const adviseOnRaces = (report: Report): string =>
-  isThroughClients(report)
-    ? 'if the unchanged server fails like this at times, record the baseline with --repeat 5'
-    : 'if the server has a race, add its line "to waive" to the file of --waive'
-
 function formatOutages({ outages = [] }: Report): readonly string[] {
   const lines = limited(outages.map(formatOutage), namesShown)
   return outages.length === 0 ? [] : [`${countOutages(outages)}:`, ...lines.map((line) => `  ${line}`)]
 }
 
-function formatExcused({ results, waivers }: Report, width: number): readonly string[] {
-  const excused = causesOf(results, waivers).filter(({ isExcused }) => isExcused)
-  const kinds = {
-    waived: excused.filter(({ waived }) => waived !== undefined),
-    'as in the baseline': excused.filter(
-      ({ waived, example }) => waived === undefined && example.baseline?.isFurther !== true,
-    ),
-  }
-  return Object.entries(kinds).flatMap(([kind, own]) => {
-    const failures = own.flatMap((each) => each.results)
-    const rules = [...new Set(own.map(({ rule }) => rule))].sort().join(', ')
-    const line = `${numbered(failures.length, 'failure')} ${kind} (--details shows them): ${rules}`
-    return failures.length === 0 ? [] : [cutTo(line, width)]
-  })
+function formatWaived({ results, waivers }: Report, width: number): readonly string[] {
+  const own = causesOf(results, waivers).filter(({ waived }) => waived !== undefined)
+  const rules = [...new Set(own.map(({ rule }) => rule))].sort().join(', ')
+  const line = `${numbered(countCases(own.flatMap((each) => each.results)), 'failure')} waived (--details shows them): ${rules}`
+  return own.length === 0 ? [] : [cutTo(line, width)]
 }
 
 /** @param max more waivers than this are only counted */

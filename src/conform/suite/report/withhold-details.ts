@@ -1,10 +1,8 @@
-/** Redacts the requests that may crash or damage a server from a conformance report, because CI workflows publish reports and baselines. */
+/** Redacts the requests that may crash or damage a server from a conformance report, because CI workflows publish reports. */
 import { levelOf } from '../oracle/clauses.js'
-import { notReached } from '../oracle/deviation.js'
-import { findingsOf, type Result } from '../result.js'
-import { isWorse } from '../verdict.js'
+import { hashCode } from '../oracle/failure-code.js'
+import { findingsOf, preventingCause, type Result } from '../result.js'
 import type { Report } from './report.js'
-import { formatStep, hashText } from './way-of-failing.js'
 
 const placeholder = 'a destructive case failed; only the report on the terminal has the details'
 
@@ -26,37 +24,24 @@ export function withholdDetails(report: Report): Report {
   return { ...report, results, outages }
 }
 
-/** Drops the transcript. Steps are hashed instead, so that a later run can still match the failed step with its baseline. */
-function withoutRequests(result: Result): Result {
-  const steps = result.case.steps.map((step) => ({ ...step, text: [hashText(formatStep(step))] }))
-  return {
-    ...result,
-    case: { ...result.case, steps },
-    transcript: [],
-    // The comparison may quote the step of an earlier failure.
-    ...(isWorse(result) && {
-      baseline: { standing: 'worse', text: 'did not fail this way in the baseline' },
-    }),
-  }
-}
+const withoutRequests = (result: Result): Result => ({ ...result, transcript: [] })
 
 /**
- * Replaces the failure's description. Its `code`, the fingerprint for baselines, can name the harmful request, so it is hashed.
+ * Replaces the failure's description. Its `code`, the fingerprint for waivers, can name the harmful request, so it is hashed.
  * The original stays in `withheld`, to match waivers and clauses. That field is never published, because each format picks the
  * fields that it prints, and none serializes a whole result.
  */
 function withoutFindings(result: Result, all: readonly Result[]): Result {
-  const { rule, line, code, cause, isIntermittent } = result.deviation!
+  const { rule, line, code, cause } = result.deviation!
   // Cases that this failure prevented quote its cause. The cause must stay, since the report groups them by it.
-  const isCited = cause !== undefined && all.some(({ why }) => why === notReached(cause))
-  const kept = { ...(isCited && { cause }), ...(code !== undefined && { code: hashText(code) }) }
+  const isCited = cause !== undefined && all.some((each) => preventingCause(each) === cause)
+  const kept = { ...(isCited && { cause }), ...(code !== undefined && { code: hashCode(code) }) }
   const deviation = {
     rule,
     line,
     why: placeholder,
     allowed: [],
     ...kept,
-    ...(isIntermittent && { isIntermittent }),
   }
   return { ...result, level: levelOf(result), deviation, withheld: result.deviation! }
 }

@@ -4,13 +4,14 @@ import type { DataFolder } from '../../io/data-folder.js'
 import { SkippedCase } from '../scripted-cases.js'
 import { waitUntil } from '../wait-until.js'
 import { snapshotting } from './settings.js'
+import { unsuitable } from '../skip.js'
 
 /** These rounds of writes exceed `snapCount` however slow the machine is. */
 const rounds = 75
 /** How long a snapshot may take after them, in milliseconds. */
 const snapshotTime = 10_000
 
-export const otherFiles = 'the server does not keep the files of spec/files in its dataDir'
+export const otherFiles = unsuitable('the server does not keep the files of spec/files in its dataDir')
 
 /**
  * Returns whether the snapshots were seen. A server with files of its own only gets enough writes for one.

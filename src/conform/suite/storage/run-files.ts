@@ -10,6 +10,7 @@ import { expectHistory } from './expect-history.js'
 import type { Files } from './files.js'
 import { otherFiles } from './prepare-restart.js'
 import { purging } from './settings.js'
+import { type Skip, unsuitable } from '../skip.js'
 
 export interface FilesOptions {
   /** A single server, which runs. */
@@ -27,7 +28,7 @@ const purgeTime = 2000
 export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Outcome> {
   const { servers, folder, root, replyTimeout } = options
   const transcript: string[] = []
-  const skip = (skipped: string): Outcome => ({ deviation: undefined, skipped, transcript })
+  const skip = (skipped: Skip): Outcome => ({ deviation: undefined, skipped, transcript })
   if (!folder.hasLogged(root)) return skip(otherFiles)
   const { history, snapshot, files, retained } = given
   const rule = rules[0]!
@@ -56,7 +57,8 @@ export async function runFiles({ rules }: Case, given: Files, options: FilesOpti
     if (retained !== undefined) servers.configure(purging)
     await startAndCompare()
     if (retained === undefined) return { deviation: undefined, transcript }
-    if (!(await awaitPurge(folder, given))) return skip('the server does not purge when it starts')
+    if (!(await awaitPurge(folder, given)))
+      return skip(unsuitable('the server does not purge when it starts'))
     servers.configure([])
     await servers.apply('kill', [1])
     const left = folder.list()

@@ -6,6 +6,7 @@ import { digestOf } from '../../../../spec/acl/acl-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { type Case, hasCommand } from '../case.js'
 import { featuresOf } from './features-of.js'
+import type { Skip } from '../skip.js'
 
 export interface StatedSettings {
   /** SESSION-20: both bounds are milliseconds. */
@@ -52,19 +53,28 @@ export function unconfigured(
   each: Case,
   settings: Settings,
   { checkInterval }: StatedSettings,
-): string | undefined {
+): Skip | undefined {
   const { steps } = each
   if (settings.reconfigEnabled === true && featuresOf(each).has('reconfig'))
-    return 'reconfigEnabled is set, and the suite changes no ensemble'
+    return { kind: 'setup', text: 'reconfigEnabled is set, and the suite changes no ensemble' }
   const mentions = (words: string) =>
     steps.some(({ text }) => text.some((line) => line.includes(` ${words}`)))
   if (mentions('auth ensemble') && settings.ensembleNames?.join() !== ensembleAuthName)
-    return `the scheme ensemble is needed (use --configured ensembleAuthName=${ensembleAuthName})`
+    return lacksSetting('the scheme ensemble is needed', `ensembleAuthName=${ensembleAuthName}`)
   if (mentions(superUser) && settings.superDigest !== superDigest)
-    return `a super user is needed (use --configured DigestAuthenticationProvider.superDigest=${superDigest})`
+    return lacksSetting('a super user is needed', `DigestAuthenticationProvider.superDigest=${superDigest}`)
   if (needsReaping(each) && (checkInterval === undefined || checkInterval > maxInterval))
-    return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${maxInterval})`
+    return lacksSetting(
+      'the server has to reap every second',
+      `znode.container.checkIntervalMs=N, at most ${maxInterval}`,
+    )
   return undefined
 }
 
 export const needsReaping = (each: Case): boolean => hasCommand(each, 'reaping', 'refilling')
+
+const lacksSetting = (text: string, setting: string): Skip => ({
+  kind: 'unconfigured',
+  text,
+  remedy: `use --configured ${setting}`,
+})

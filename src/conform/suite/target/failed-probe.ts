@@ -3,6 +3,7 @@ import type { Case } from '../case.js'
 import type { Deviation } from '../oracle/deviation.js'
 import type { Result } from '../result.js'
 import { headingOf } from '../scripted-cases.js'
+import type { Feature } from './target.js'
 
 const folder = 'src/conform/suite/target/'
 
@@ -15,6 +16,7 @@ export function failedProbe(
   module: string,
   found: Omit<Deviation, 'line'>,
   transcript: readonly string[],
+  feature?: Feature,
 ): Result {
   const { rule } = found
   const of = headingOf({
@@ -23,8 +25,8 @@ export function failedProbe(
     file: `${folder}${module}.ts`,
   })
   return {
-    case: of,
-    outcome: 'broken',
+    case: feature === undefined ? of : { ...of, feature },
+    outcome: 'failed',
     deviation: { ...found, line: undefined },
     transcript,
     decided: [],

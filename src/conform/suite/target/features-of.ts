@@ -101,6 +101,8 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
       return command.requests.flatMap(featuresOfRequest)
     case 'readingSlowly':
       return ['setData', 'getData', 'ping']
+    case 'timing':
+      return command.witness === 'notification' ? [command.op, 'exists', 'watches'] : [command.op, 'exists']
     case 'racing':
       return ['setData', 'sync', 'exists']
     case 'refilling':

@@ -7,6 +7,7 @@ import { hello, int } from '../bytes/by-hand.js'
 import { measureFrame } from '../fill-frame.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import type { Address, Target } from './target.js'
+import { defaultMaxBuffer } from '../../../core/wire/index.js'
 
 /** Every server is expected to accept this length, so most cases need no probe. */
 const minLimit = 1024
@@ -33,6 +34,8 @@ export class FrameLimit {
       let limit = wanted
       for (const address of this.target.addresses) limit = await this.probe(address, limit)
       this.isFound = limit < wanted
+      if (this.isFound || limit >= defaultMaxBuffer)
+        this.target.measured.behaviours.maxBuffer = Math.min(limit, defaultMaxBuffer)
       return (this.accepted = limit)
     })
     this.queue = found.catch(() => {})

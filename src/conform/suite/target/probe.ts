@@ -19,6 +19,7 @@ import { withLimit } from '../with-limit.js'
 import { type Address, type Feature, openTo, type Target } from './target.js'
 import { causesByFeature, listAnsweredReads, type OperationTrials } from './try-operations.js'
 import { executesClose } from './try-sessions.js'
+import type { Measurements } from './behaviours.js'
 
 /** What is already known about a target. */
 interface ProbeFindings {
@@ -29,6 +30,7 @@ interface ProbeFindings {
   readonly bounds: SessionBounds['bounds']
   /** Only ordinary requests may be sent. */
   readonly isFirstStage: boolean
+  readonly measured: Measurements
   /** The number of connections that it accepts. */
   readonly connections: number
   /** Time limit for answers, in milliseconds. */
@@ -36,7 +38,7 @@ interface ProbeFindings {
 }
 
 export async function probe(
-  { addresses, root, tried, bounds, connections, replyTimeout, isFirstStage }: ProbeFindings,
+  { addresses, root, tried, bounds, connections, replyTimeout, isFirstStage, measured }: ProbeFindings,
   options: VisitOptions,
 ): Promise<{ readonly target: Target; readonly faults: readonly Result[] }> {
   const { release, configured = {}, variantSpec } = options
@@ -46,33 +48,35 @@ export async function probe(
   const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
   if (isMissing('create', 'quotas') || (!isGuarded && (await hasNoQuotas(address, root, replyTimeout))))
     missing.add('quotas')
-  const usual = behaviourOf('3.8')
-  const [behaviour, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
+  const [detected, isEnforced, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
-      ? askOrDefault(usual, () =>
-          detectBehaviour(address, root, isMissing, replyTimeout, variantSpec?.variant),
+      ? askOrDefault({}, () =>
+          detectBehaviour(address, root, isMissing, replyTimeout, measured, variantSpec?.variant),
         )
-      : behaviourOf(release),
-    configured.enforceQuota ??
-      (!isGuarded &&
-        !isMissing('quotas') &&
-        askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, replyTimeout))),
+      : {},
+    configured.enforceQuota === undefined && !isGuarded && !isMissing('quotas')
+      ? askOrDefault(undefined, () => enforcesQuota(address, `${root}/limited`, replyTimeout))
+      : undefined,
     !isMissing('create', 'exists') &&
-      askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout)),
-    !isGuarded &&
-      !isMissing('multi') &&
-      !isFirstStage &&
-      askOrDefault(false, () => refusesCheck(address, `${root}/none`, replyTimeout)),
+      askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout, measured)),
+    !isGuarded && !isMissing('multi') && !isFirstStage
+      ? askOrDefault(undefined, () => refusesCheck(address, `${root}/none`, replyTimeout))
+      : undefined,
   ])
+  Object.assign(measured.behaviours, detected, detectReconfig(tried), {
+    ...(isEnforced !== undefined && { enforceQuota: isEnforced }),
+    ...(isCheckRefused !== undefined && { refusesCheck: isCheckRefused }),
+  })
+  const behaviour = { ...behaviourOf(release ?? '3.8'), ...detected }
   const settings = {
     ...defaultSettings,
     extendedTypes: !missing.has('ttl'),
     ...bounds,
-    enforceQuota,
+    enforceQuota: configured.enforceQuota ?? isEnforced ?? false,
     superDigest: configured.superDigest ?? null,
     ...(configured.ensembleAuthName === undefined ? {} : { ensembleNames: [configured.ensembleAuthName] }),
     tellsUnreadable: unreadable,
-    refusesCheck: isCheckRefused,
+    refusesCheck: isCheckRefused ?? false,
     ...detectReconfig(tried),
     ...behaviour,
   }
@@ -93,6 +97,7 @@ export async function probe(
     keepsWatchesByMode: behaviour.keepsWatchesByMode,
     connections,
     isGuarded,
+    measured,
   }
   const hasOffsets = zxidOffsets.length > 0
   return {

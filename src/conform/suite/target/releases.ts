@@ -9,6 +9,7 @@ import { creation } from '../suite-root.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { holdsWithin } from '../wait-until.js'
 import type { Address, Feature } from './target.js'
+import type { Measurements } from './behaviours.js'
 
 /** The release whose behaviour the target follows. */
 export type Release = '3.8' | '3.9'
@@ -54,7 +55,7 @@ const data = new Uint8Array()
 const hidden = [{ perms: Perms.ALL & ~Perms.READ, id: { scheme: 'world', id: 'anyone' } }]
 
 /**
- * Detects each behaviour by experiment. Throws `NoAnswer` if an available operation has no reply.
+ * Detects each behaviour by experiment, and omits those that the server's features don't show. Throws `NoAnswer` if an available operation has no reply.
  * @param root a znode of the suite's own @param isMissing whether the target lacks one of some features
  */
 export async function detectBehaviour(
@@ -62,11 +63,11 @@ export async function detectBehaviour(
   root: string,
   isMissing: (...features: Feature[]) => boolean,
   replyTimeout: number,
+  measured: Measurements,
   variant?: Variant,
-): Promise<Behaviour> {
-  const usual = behaviourOf('3.8')
+): Promise<Partial<Behaviour>> {
   const read = (['getData', 'exists'] as const).find((op) => !isMissing(op))
-  if (isMissing('create') || read === undefined || (isMissing('setData') && isMissing('delete'))) return usual
+  if (isMissing('create') || read === undefined || (isMissing('setData') && isMissing('delete'))) return {}
   const client = await connect(address, undefined, replyTimeout)
   const ask = (request: Request) => askWithin(client, request, replyTimeout)
   const path = `${root}/release`
@@ -82,19 +83,19 @@ export async function detectBehaviour(
   const isRemoved = isFound && (await findsData('removeWatches')) && !(await findsData('checkWatches'))
   await ask(creation(`${path}/hidden`, '', hidden))
   const existsNeedsRead = isMissing('exists')
-    ? usual.existsNeedsRead
+    ? undefined
     : (await ask({ op: 'exists', path: `${path}/hidden`, watch: false })).err === ErrorCode.NoAuth
   if (!isMissing('setWatches')) {
     await ask(creation(`${path}/readable`))
     const existWatches = [`${path}/hidden`, `${path}/readable`]
     await ask({ op: 'setWatches', relativeZxid: 0n, dataWatches: [], existWatches, childWatches: [] })
-    await awaitNotification(client, `${path}/readable`)
+    await awaitNotification(client, `${path}/readable`, measured)
   }
   const part = { op: 'create2', path: `${path}/part`, data, acl: openAcl, flags: 0 } as const
   const { result } = isMissing('multi', 'create2') ? {} : await ask({ op: 'multi', ops: [part] })
   const local = [{ perms: Perms.ALL, id: { scheme: 'ip', id: '::1' } }]
   const { err: refusal } = await ask(creation(`${path}/local`, '', local))
-  if (!isMissing('exists', 'watches')) await fireLastWatch(client, `${path}/sentinel`, replyTimeout)
+  if (!isMissing('exists', 'watches')) await fireLastWatch(client, `${path}/sentinel`, replyTimeout, measured)
   await disconnect(client)
   const heardOf = (at: string) =>
     client.heard('notification').filter(({ notification: { event } }) => event.path === at)
@@ -103,14 +104,20 @@ export async function detectBehaviour(
   const firesTwice = changes.filter(({ notification: { event } }) => event.type !== 4).length > 1
   // A variant of the machine `watches` has a table for each mode, however often they fire.
   const keepsWatchesByMode = firesTwice || variant?.machines['watches'] !== undefined
+  const showsModes = changes.length > 0 && !isMissing('persistentWatches')
   return {
-    tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
-    keepsWatchesByMode,
-    findsAnyWatch: keepsWatchesByMode && isFound,
-    removesHalves: keepsWatchesByMode && isRemoved,
-    missedNeedsRead: heardOf(`${path}/hidden`).length === 0,
-    existsNeedsRead,
-    multiKeepsTypes: result?.op === 'multi' && result.results[0]?.op === 'create2',
+    ...(changes.length > 0 && { tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n) }),
+    ...((showsModes || keepsWatchesByMode) && { keepsWatchesByMode }),
+    ...(showsModes &&
+      !isMissing('removeWatches') && {
+        findsAnyWatch: keepsWatchesByMode && isFound,
+        removesHalves: keepsWatchesByMode && isRemoved,
+      }),
+    ...(heardOf(`${path}/readable`).length + heardOf(`${path}/hidden`).length > 0 && {
+      missedNeedsRead: heardOf(`${path}/hidden`).length === 0,
+    }),
+    ...(existsNeedsRead !== undefined && { existsNeedsRead }),
+    ...(result?.op === 'multi' && { multiKeepsTypes: result.results[0]?.op === 'create2' }),
     takesIpv6: refusal === ErrorCode.Ok,
   }
 }
@@ -120,11 +127,12 @@ export async function notifiesOfUnreadable(
   address: Address,
   path: string,
   replyTimeout: number,
+  measured: Measurements,
 ): Promise<boolean> {
   const client = await connect(address, undefined, replyTimeout)
   await askWithin(client, { op: 'exists', path, watch: true }, replyTimeout)
   await askWithin(client, creation(path, '', hidden), replyTimeout)
-  await fireLastWatch(client, `${path}-sentinel`, replyTimeout)
+  await fireLastWatch(client, `${path}-sentinel`, replyTimeout, measured)
   await disconnect(client)
   return hasHeardOf(client, path)
 }
@@ -136,16 +144,24 @@ const hasHeardOf = (client: Client, path: string): boolean =>
  * Fires one more watch and waits for it, so that the detected behaviour of a server with late notifications doesn't depend on chance.
  * @param path a znode that doesn't exist yet
  */
-async function fireLastWatch(client: Client, path: string, replyTimeout: number): Promise<void> {
+async function fireLastWatch(
+  client: Client,
+  path: string,
+  replyTimeout: number,
+  measured: Measurements,
+): Promise<void> {
   await askWithin(client, { op: 'exists', path, watch: true }, replyTimeout)
   await askWithin(client, creation(path), replyTimeout)
-  await awaitNotification(client, path)
+  await awaitNotification(client, path, measured)
 }
 
 /** If a notification is late, earlier ones may arrive even after it. */
-async function awaitNotification(client: Client, path: string): Promise<void> {
-  if (hasHeardOf(client, path)) return
-  if (await holdsWithin(() => hasHeardOf(client, path), maxNotificationDelay)) await sleep(reorderTime)
+async function awaitNotification(client: Client, path: string, measured: Measurements): Promise<void> {
+  const began = performance.now()
+  if (hasHeardOf(client, path) || !(await holdsWithin(() => hasHeardOf(client, path), maxNotificationDelay)))
+    return
+  measured.notificationDelay = Math.max(measured.notificationDelay, performance.now() - began)
+  await sleep(reorderTime)
 }
 
 /** In milliseconds. */

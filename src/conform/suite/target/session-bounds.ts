@@ -13,13 +13,16 @@ type Bounds = Pick<Target['settings'], 'minSessionTimeout' | 'maxSessionTimeout'
 
 export interface SessionBounds {
   readonly bounds: Bounds
+  /** The limits that an answer has shown. */
+  readonly measured: Partial<Bounds>
   /** An answer that contradicts the others. */
   readonly fault?: Result
 }
 
 /** Most cases ask for these, so their answers count twice. */
 const usualTimeouts = [10_000, 30_000]
-const askedTimeouts = [...usualTimeouts, 100, 10, 1, 600_000, 2_000_000, 0x7fff_ffff]
+const extremeTimeouts = [1, 0x7fff_ffff]
+const askedTimeouts = [...usualTimeouts, 100, 10, 600_000, 2_000_000, ...extremeTimeouts]
 
 export async function detectSessionBounds(
   address: Address,
@@ -27,16 +30,24 @@ export async function detectSessionBounds(
   replyTimeout: number,
 ): Promise<SessionBounds> {
   if (min !== undefined && max !== undefined)
-    return { bounds: { minSessionTimeout: min, maxSessionTimeout: max } }
+    return { bounds: { minSessionTimeout: min, maxSessionTimeout: max }, measured: {} }
   const answers = await askTimeouts(address, replyTimeout)
   const found = fitBounds(answers)
   const bounds = {
     minSessionTimeout: min ?? found.minSessionTimeout,
     maxSessionTimeout: max ?? found.maxSessionTimeout,
   }
+  // If the most extreme handshake got no answer, the next one's timeout is only a limit if the server has changed it.
+  const isLimit = (limit: number) =>
+    [...answers].some(
+      ([asked, given]) => given === limit && (asked !== given || extremeTimeouts.includes(asked)),
+    )
+  const measured = Object.fromEntries(
+    Object.entries(found).filter(([key, limit]) => key in bounds && isLimit(limit)),
+  )
   const wrong = findMisfits(answers, found)[0]
   // Only the cases compare a server with stated limits.
-  if (wrong === undefined || (min ?? max) !== undefined) return { bounds }
+  if (wrong === undefined || (min ?? max) !== undefined) return { bounds, measured }
   const field = { path: 'timeOut', found: `${answers.get(wrong)}`, due: `${negotiate(wrong, found)}` }
   const deviation = {
     ...wrongField('connected', 'connect', [field], 'SESSION-20'),
@@ -49,6 +60,7 @@ export async function detectSessionBounds(
   ])
   return {
     bounds,
+    measured,
     fault: failedProbe('all timeouts have the same limits', 'session-bounds', deviation, transcript),
   }
 }

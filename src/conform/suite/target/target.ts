@@ -9,6 +9,7 @@ import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'
 import type { DataFolder } from '../../io/data-folder.js'
+import type { Measurements } from './behaviours.js'
 
 /** The host and client port of a server. */
 export interface Address {
@@ -79,6 +80,8 @@ export interface Target {
   readonly zxidOffsets?: readonly ZxidOffset[]
   /** @internal The run must not harm it, so the behaviours that only destructive cases need were not detected. */
   readonly isGuarded?: boolean
+  /** @internal */
+  readonly measured: Measurements
   /** How many connections it accepts from this machine, as far as the suite has tried. */
   readonly connections: number
 }

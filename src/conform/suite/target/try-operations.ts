@@ -259,7 +259,11 @@ function faultOf(feature: Feature, { rule, code, message }: NoAnswer, cause: str
   const allowed = [
     `${code === 'local-zxid' ? 'the same zxids on all members' : 'a reply'} (--without ${feature} skips the cases that need it)`,
   ]
-  return failedProbe(`${op} is answered`, 'try-operations', { rule, code, why: message, allowed, cause }, [
-    `> a: ${op}`,
-  ])
+  return failedProbe(
+    `${op} is answered`,
+    'try-operations',
+    { rule, code, why: message, allowed, cause },
+    [`> a: ${op}`],
+    feature,
+  )
 }

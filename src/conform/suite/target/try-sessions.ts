@@ -38,11 +38,13 @@ export async function tryResumption(address: Address, replyTimeout: number): Pro
   const allowed = ['the same session (--without resumption skips the cases that need it)']
   const why = `a handshake for a live session gets ${answer}`
   const found = { rule: 'SESSION-43', code: 'not-resumed', why, allowed, cause: noResumption }
-  return failedProbe('a session can be resumed', 'try-sessions', found, [
-    '> a: connect',
-    '> a: disconnect',
-    '> a: connect session=a',
-  ])
+  return failedProbe(
+    'a session can be resumed',
+    'try-sessions',
+    found,
+    ['> a: connect', '> a: disconnect', '> a: connect session=a'],
+    'resumption',
+  )
 }
 
 /** Returns what the client gets instead of its session. @param delay milliseconds in which the server can notice the first connection's end */

@@ -1,6 +1,4 @@
-/** The titles that cases had in earlier releases. Waivers, baselines, `--only` and `--except` still accept them. */
-import { titleOf } from './result.js'
-
+/** The titles that cases had in earlier releases. Stored baselines and waivers are translated when they are loaded. */
 const replacedByCombinations = [1, 3, 5, 7, 9, 11].map(
   (nth) => `pending writes see each other, program ${nth}`,
 )
@@ -57,30 +55,17 @@ const earlierTitles = new Map(
   }),
 )
 
-/** A case's title, and then its earlier ones. */
-export function titlesOf(name: string): readonly string[] {
-  const title = titleOf(name)
-  return [title, ...(earlierTitles.get(title) ?? [])]
+/** Two pairs of cases shared a title. One of each pair has kept it, so the rules tell them apart. */
+const renamed = new Map([
+  ['TREE-56: a missing znode is reported before a wrong version', 'for setData, '],
+  ['SESSION-47: a client that has seen more than the server gets no reply', 'in raw bytes, '],
+])
+
+/** Today's form of a case's name, or of a waiver's rule and title. */
+export const findCurrentName = (name: string): string => name.replace(': ', `: ${renamed.get(name) ?? ''}`)
+
+/** The titles that a case with this title has today. There are several if it was split. */
+export function findCurrentTitles(title: string): readonly string[] {
+  const found = [...earlierTitles].flatMap(([current, earlier]) => (earlier.includes(title) ? current : []))
+  return found.length === 0 ? [title] : found
 }
-
-/** Whether a case's name contains a text, or did under an earlier title. */
-export function nameIncludes(name: string, text: string): boolean {
-  const [title, ...earlier] = titlesOf(name)
-  if (title === 'a combination') return name.includes(text) || namesReplaced(text)
-  const rules = name.slice(0, -title!.length)
-  return name.includes(text) || earlier.some((each) => (rules + each).includes(text))
-}
-
-/** Whether one of the texts of `--only` selects a case; without any, all are selected. */
-export const isSelected = (name: string, only: readonly string[]): boolean =>
-  only.length === 0 ||
-  only.some(
-    (text) => nameIncludes(name, text) && (titleOf(name) !== 'a combination' || selectsCombinations(text)),
-  )
-
-/** Their names have nearly every operation, so a text that was meant for a written case must not select them. */
-export const selectsCombinations = (text: string): boolean =>
-  /^combination|=/.test(text) || namesReplaced(text)
-
-const namesReplaced = (text: string): boolean =>
-  /program \d+$/.test(text) && replacedByCombinations.some((title) => title.endsWith(titleOf(text)))
