@@ -171,7 +171,7 @@ export const generators: Readonly<Record<string, Task>> = {
     command: tool('generate/renew-clients-page'),
   },
   findings: {
-    about: 'the table of docs/findings.md, from each release of Apache',
+    about: 'the table of docs/deviations.md, from each release of Apache',
     needs: allSteps,
     command: ['dist/test/interop/findings/renew-table.js'],
   },

@@ -32,7 +32,7 @@ jobs:
       - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         id: baseline
         with:
-          path: baseline.json
+          path: baseline.txt
           key: baseline-${{ steps.zoospec.outputs.commit }}-${{ env.BASE }}
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -64,20 +64,19 @@ jobs:
           END
       - name: Take the baseline
         if: steps.baseline.outputs.cache-hit != 'true'
-        # The base has known failures, so its exit code is 1.
-        run: sh conform.sh base --json > baseline.json || test $? = 1
+        run: sh conform.sh base --baseline baseline.txt --update
       - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         if: steps.baseline.outputs.cache-hit != 'true'
         with:
-          path: baseline.json
+          path: baseline.txt
           key: ${{ steps.baseline.outputs.cache-primary-key }}
       - name: Test the change
         if: github.event_name == 'pull_request'
-        run: sh conform.sh change --baseline baseline.json --waive docs/waivers/apache-3.9.6-timing.txt --html conformance.html
+        run: sh conform.sh change --baseline baseline.txt --waive docs/waivers/apache-3.9.6-timing.txt --html conformance.html
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:
           name: conformance
           path: |
-            baseline.json
+            baseline.txt
             conformance.html

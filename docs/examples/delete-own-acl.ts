@@ -6,9 +6,9 @@ import { Perms } from 'zoospec/spec/vocabulary/index'
 import { defineVariant, provide } from 'zoospec/variant'
 
 const znodePermits: Check = ({ tree, request, by, settings }) => {
-  const znode = request.op === 'delete' ? tree.get(request.path) : undefined
+  const znode = request.op === 'delete' && tree.get(request.path)
   // A missing znode fails the next check, with NoNode.
-  return znode === undefined || permits(znode.acl, Perms.DELETE, by.identities, settings)
+  return !znode || permits(znode.acl, Perms.DELETE, by.identities, settings)
 }
 
 export const variant = defineVariant({

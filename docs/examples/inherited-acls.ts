@@ -12,7 +12,8 @@ const { does } = named<TreeContext, TreeEvent>()
 export function inheriting(inherit: (ofParent: readonly Acl[]) => readonly Acl[]) {
   const rewrite = ({ request, tree }: Case) => {
     if (!('flags' in request) || request.acl?.length !== 0) return request
-    return { ...request, acl: inherit(tree.get(parentOf(request.path) ?? '')?.acl ?? []) }
+    const parent = tree.get(String(parentOf(request.path)))
+    return { ...request, ...(parent && { acl: inherit(parent.acl) }) }
   }
   const keepCreation = does((_, { asked }) => ({ asked: { ...asked, request: rewrite(asked) } }))
   const on = { REQUEST: { '#1': { actions: 'keepCreation' } } }

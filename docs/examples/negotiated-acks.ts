@@ -19,12 +19,10 @@ interface Follower extends FollowerContext {
 const follower = named<Follower, FollowerEvent>()
 const leader = named<LeaderContext, LeaderEvent>()
 
-/** Adds the new field to each LEADERINFO that this step sends. */
+/** Adds the new field to the packets of this step, which are all LEADERINFO. */
 const announce = (context: LeaderContext): LeaderContext => ({
   ...context,
-  sends: context.sends.map((sent) =>
-    sent.packet.type === 'LEADERINFO' ? { ...sent, packet: { ...sent.packet, cumulativeAcks: true } } : sent,
-  ),
+  sends: context.sends.map((sent) => ({ ...sent, packet: { ...sent.packet, cumulativeAcks: true } })),
 })
 
 export const variant = defineVariant({

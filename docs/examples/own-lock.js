@@ -1,4 +1,24 @@
-/** A recipe of one's own: whoever creates `/lock` holds the lock. */
+/**
+ * A recipe of your own: whoever creates `/lock` holds the lock. Check it with `zoospec check --model FILE`.
+ *
+ * The machine describes one client. Each state declares in `meta.asks` the request that it sends, and the machine receives
+ * the response as its next event. `asks` can also be a function of the machine's context. These are the requests:
+ *
+ * - The writes are `{ create: path, data, ephemeral, sequential }`, `{ setData: path, data, version }`,
+ *   `{ delete: path, version }` and `{ check: path, version }`. A list of them takes effect together. The response is `DONE`,
+ *   or `REFUSED` with a `code` such as `NodeExists`, or `LOST` if the write may or may not have taken effect.
+ * - `{ getData: path }` gets `ZNODE`. Its `znode` is null, or has `data`, `version`, `created` and `owner`, which is `'me'`,
+ *   `'other'` or null.
+ * - `{ getChildren: path }` gets `CHILDREN`. Its `children` are paths, in the order of creation.
+ * - `{ sync: path }` gets `DONE`, after which a read shows all that has taken effect.
+ * - `'change'` gets `CHANGED` when the client's last read is outdated.
+ *
+ * The event `ENDED` can arrive at any time. It means that the session has ended, and that the client has opened a new one.
+ * In a path, `{me}` stands for an id that the client chooses for each session. The ids of other clients appear as `{other}`.
+ *
+ * In the exported `recipe`, `calls` lists the events that an application can send. The conditions in `always` must hold in
+ * every state, and those in `reachable` must stay reachable.
+ */
 import { setup } from 'xstate'
 
 const isMine = ({ event }) => event.znode?.owner === 'me'

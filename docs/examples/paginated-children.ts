@@ -47,4 +47,5 @@ export function paginated(follows: (child: Child, last: Child) => boolean) {
   })
 }
 // The children that one multi creates share their czxid, so the name breaks the tie.
-export const variant = paginated((a, b) => a.czxid > b.czxid || (a.czxid === b.czxid && a.name > b.name))
+const keyOf = ({ czxid, name }: Child) => `${String(czxid + 1n).padStart(20, '0')} ${name}`
+export const variant = paginated((a, b) => keyOf(a) > keyOf(b))

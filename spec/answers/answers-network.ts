@@ -28,7 +28,7 @@ import {
   showClients,
 } from './answers-world.js'
 
-export interface AnswersSetup extends Pick<EnsembleSetup, 'servers' | 'observers' | 'quorums'> {
+export interface AnswersSetup extends Pick<EnsembleSetup, 'servers' | 'observers' | 'quorums' | 'without'> {
   readonly clients: number
   /** See {@link AnswersWorld.recordsMissed}. */
   readonly recordsMissed?: boolean

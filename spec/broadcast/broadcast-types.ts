@@ -40,11 +40,15 @@ export interface Configuration extends Members {
 export interface Snapshot {
   readonly zxid: Zxid
   readonly txns: readonly Txn[]
+  /** The server took this snapshot outside a synchronization. Only a server without the repair of BROADCAST-41 records that. */
+  readonly isOwn?: true
 }
 
 /** What survives a crash (BROADCAST-12). */
 export interface Disk {
+  /** The latest epoch that the server has promised to a leader. */
   readonly acceptedEpoch: number
+  /** The latest epoch whose leader's history the server has stored. */
   readonly currentEpoch: number
   readonly snapshot: Snapshot
   /** The logged transactions that follow the snapshot, in the order in which they were written. */
@@ -55,6 +59,7 @@ export interface Disk {
 export interface Database {
   /** The applied transactions, sorted by zxid. */
   readonly txns: readonly Txn[]
+  /** The last applied zxid, which the server reports in its votes and in ACKEPOCH. */
   readonly lastProcessed: Zxid
   /** The newest applied transactions, kept for learners that lack them. */
   readonly committedLog: readonly Txn[]
@@ -72,6 +77,8 @@ export interface Ensemble extends Members {
   readonly overridden?: Zxid
   /** The quorums that replace majorities, if a variant (a user's change of the protocol) defines its own. */
   readonly quorums?: Readonly<Record<Decision, QuorumSystem>>
+  /** The rules whose repair this server lacks, as Apache's servers do. If this is missing, it has all repairs. */
+  readonly without?: readonly string[]
   /** Sends every learner a snapshot (`forceSnapSync`). Without this option, a small model would hardly ever send one. */
   readonly forceSnapSync: boolean
   /** How many transactions the committed log keeps (`commitLogCount`). */
@@ -85,9 +92,13 @@ export interface Ensemble extends Members {
 
 /** The data that a server has whether it leads, follows or observes. */
 export interface Store {
+  /** This server's id. */
   readonly sid: Sid
+  /** Its configurations and settings. */
   readonly ensemble: Ensemble
+  /** What survives a crash. */
   readonly disk: Disk
+  /** The transactions that it has applied in memory. */
   readonly database: Database
   /** The transactions that are waiting to be written to the log, oldest first. */
   readonly toLog: readonly Txn[]
@@ -133,9 +144,11 @@ export type Note =
 
 /** The effects that handling one event has on other servers. The lists are emptied before each event. */
 export interface Effects {
+  /** The packets that the current event sends. `send` of `effects.ts` appends one. */
   readonly sends: readonly Send[]
   /** The servers whose connections this server has closed. */
   readonly closes: readonly Sid[]
+  /** Facts that only the invariants read. */
   readonly notes: readonly Note[]
 }
 

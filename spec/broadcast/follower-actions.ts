@@ -14,6 +14,7 @@
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
 import { activate, gainsVote, isNewerFor, isVoter, proposedBy, see } from './members.js'
+import { lacks } from './repairs.js'
 import type {
   Arrival,
   Configuration,
@@ -30,9 +31,11 @@ export type SyncMode = 'DIFF' | 'TRUNC' | 'SNAP'
 
 /** The variables of a learner, which is a follower or an observer. */
 export interface FollowerContext extends Store, Effects {
+  /** The server that this learner follows. */
   readonly leader: Sid
   /** The leader's epoch, or 0 until LEADERINFO has arrived. */
   readonly epoch: number
+  /** How the synchronization began. It is null before that, and again once the learner has acknowledged NEWLEADER. */
   readonly syncMode: SyncMode | null
   /** The zxid that the leader sent with TRUNC. The learner removes all later transactions from its log. */
   readonly truncateTo: Zxid
@@ -58,7 +61,9 @@ export type FollowerEvent =
   | { readonly type: 'WRITE' }
   /** The oldest transaction in `toLog` has been written to the log on disk. */
   | { readonly type: 'LOG' }
+  /** The server takes a snapshot while it serves. */
   | { readonly type: 'SNAPSHOT' }
+  /** A write to the log has failed. */
   | { readonly type: 'DISK_ERROR' }
   /** A client of this server asks for a write. */
   | { readonly type: 'CLIENT'; readonly request: number }
@@ -168,7 +173,7 @@ export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
 
 /** Whether the learner's snapshot contains transactions after the zxid of TRUNC. If so, the learner can't execute that TRUNC. */
 export const isWithinSnapshot = ({ disk }: FollowerContext, { zxid }: On<'TRUNC'>): boolean =>
-  zxid >= 0 && zxid < disk.snapshot.zxid
+  zxid >= 0 && zxid < disk.snapshot.zxid && !disk.snapshot.isOwn
 
 /** A snapshot can't be truncated, so the learner reconnects as an empty server and receives the leader's entire history. */
 export const startOver = (follower: FollowerContext): FollowerContext => ({ ...follower, startsOver: true })
@@ -344,7 +349,8 @@ export const writeSnapshot = (follower: FollowerContext): FollowerContext => sav
  */
 export const writeSynchronized = (follower: FollowerContext): FollowerContext => {
   const saved = saveSnapshot(follower)
-  return { ...saved, startsOver: false, disk: { ...saved.disk, log: [] } }
+  const { zxid, txns } = saved.disk.snapshot
+  return { ...saved, startsOver: false, disk: { ...saved.disk, snapshot: { zxid, txns }, log: [] } }
 }
 
 /** Appends the committed proposals of a DIFF to the log, and applies them in memory. */
@@ -507,11 +513,15 @@ export const closeConnection = (follower: FollowerContext): FollowerContext =>
  * Reloads the database from disk after an interrupted synchronization. Otherwise the server's next vote would claim
  * transactions that it has only in memory. It also clears `startsOver`, so that the server reports its real last zxid again
  * instead of 0 (BROADCAST-41).
+ *
+ * Apache reloads only after SNAP. A learner without the repair still reloads after TRUNC, because Apache's known bug there
+ * would hide the bugs of a change.
  */
-export const forgetSynchronization = (follower: FollowerContext): FollowerContext => ({
-  ...reload(follower),
-  startsOver: false,
-})
+export function forgetSynchronization(follower: FollowerContext): FollowerContext {
+  const { syncMode } = follower
+  const reloads = syncMode === 'SNAP' || syncMode === 'TRUNC' || !lacks(follower, 'BROADCAST-64')
+  return { ...(reloads ? reload(follower) : follower), startsOver: false }
+}
 
 export const flushLog = (follower: FollowerContext): FollowerContext => flush(follower)
 

@@ -36,6 +36,7 @@ import {
   withFirstVersion,
 } from './leader-members.js'
 import { proposedBy, see, seenBy } from './members.js'
+import { lacks } from './repairs.js'
 import { append, applyAll, fastForward, flush, saveSnapshot } from './store.js'
 import { type Choice, choose } from './synchronize.js'
 import type { LeaderPacket, Txn } from './broadcast-types.js'
@@ -70,7 +71,13 @@ export const addLearner = (leader: LeaderContext, event: Info): LeaderContext =>
 
 /** Registers a learner without changing the epoch, because the epoch is fixed once it has been chosen. */
 export const keepLearner = (leader: LeaderContext, { type, from, configVersion }: Info): LeaderContext => {
-  const known = newcomer(leader, from, type === 'OBSERVERINFO')
+  // A leader without the repair of BROADCAST-61 still has the ACKs of an earlier connection. Counting them any longer is
+  // Apache's known bug, which would hide the bugs of a change.
+  const known = newcomer(
+    lacks(leader, 'BROADCAST-61') ? forgetAcks(leader, from) : leader,
+    from,
+    type === 'OBSERVERINFO',
+  )
   return configVersion === undefined ? known : at(known, from, { configVersion })
 }
 
@@ -401,8 +408,12 @@ export const loseOldest = (leader: LeaderContext): LeaderContext => ({ ...leader
  * If its old ACK still counted, the leader could commit a write that no quorum has on disk.
  */
 export const dropLearner = (leader: LeaderContext, { from }: { readonly from: Sid }): LeaderContext => ({
-  ...leader,
+  ...(lacks(leader, 'BROADCAST-61') ? leader : forgetAcks(leader, from)),
   learners: leader.learners.filter(({ sid }) => sid !== from),
+})
+
+const forgetAcks = (leader: LeaderContext, from: Sid): LeaderContext => ({
+  ...leader,
   outstanding: leader.outstanding.map((each) => ({ ...each, acks: each.acks.filter((sid) => sid !== from) })),
 })
 

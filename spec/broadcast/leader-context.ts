@@ -30,6 +30,7 @@ import type { Sid, Zxid } from './zxid.js'
 /** What a leader knows about one connected learner. */
 export interface Learner {
   readonly sid: Sid
+  /** `informed`, `offered`, perhaps `waiting`, then `synchronizing`, `newLeader`, `acked` and `uptodate`. */
   readonly stage: LearnerStage
   /** The learner connected with OBSERVERINFO (BROADCAST-29). */
   readonly observes?: true
@@ -81,8 +82,11 @@ export interface LeaderContext extends Store, Effects {
   readonly accepted: readonly Sid[]
   /** The voters that have everything up to NEWLEADER on disk. */
   readonly synced: readonly Sid[]
+  /** The zxid of the newest proposal. It is 0 until the leader is established, and then begins at (epoch, 0). */
   readonly lastProposed: Zxid
+  /** The zxid of the newest commit. It begins like `lastProposed`. */
   readonly lastCommitted: Zxid
+  /** The proposals that are not committed yet, oldest first. */
   readonly outstanding: readonly Outstanding[]
 }
 
@@ -93,7 +97,9 @@ export type LeaderEvent =
   | { readonly type: 'WRITE' }
   /** The oldest transaction in `toLog` has been written to the log on disk. */
   | { readonly type: 'LOG' }
+  /** The server takes a snapshot while it serves. */
   | { readonly type: 'SNAPSHOT' }
+  /** A write to the log has failed. */
   | { readonly type: 'DISK_ERROR' }
   /** A client of this server asks for a write. */
   | { readonly type: 'CLIENT'; readonly request: number }
@@ -110,6 +116,7 @@ export type LeaderEvent =
       readonly fuzzy: readonly number[]
       readonly holds?: true
     }
+  /** The connection to a learner has ended. */
   | { readonly type: 'CLOSED'; readonly from: Sid }
   /** The leader steps down, because it has been without a quorum for too long. */
   | { readonly type: 'GIVE_UP' }

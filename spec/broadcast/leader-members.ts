@@ -21,6 +21,7 @@ import {
   seeFirst,
   seenBy,
 } from './members.js'
+import { lacks } from './repairs.js'
 import type { Configuration, Ensemble, Members, Voters } from './broadcast-types.js'
 import { counterOf, makeZxid, type Sid } from './zxid.js'
 
@@ -99,7 +100,7 @@ export function sentVersion(leader: LeaderContext): Pick<Learner, 'configVersion
  * sends UPTODATE only then, because otherwise the learner would activate a configuration that may never be committed.
  */
 export const hasActiveMembers = ({ ensemble }: LeaderContext, { sentVersion = 0 }: Learner): boolean =>
-  sentVersion <= (ensemble.version ?? 0)
+  sentVersion <= (ensemble.version ?? 0) || lacks({ ensemble }, 'RECONFIGURATION-40')
 
 /**
  * Whether the leader accepts a reconfig (RECONFIGURATION-11). No other reconfig may be pending, because quorums cover only

@@ -5,6 +5,7 @@
  * transactions, from which a DIFF is built. `toLog` holds the transactions that are waiting to be written to the log.
  */
 import type { Database, Disk, Ensemble, Snapshot, Store, Txn } from './broadcast-types.js'
+import { lacks } from './repairs.js'
 import type { Zxid } from './zxid.js'
 import { epochOf } from './zxid.js'
 
@@ -74,14 +75,21 @@ export function applyAll<S extends Store>(store: S, txns: readonly Txn[]): S {
 /** BROADCAST-41: removes the log records after a zxid, and reloads the database from what is left on disk. */
 export function truncate<S extends Store>(store: S, zxid: Zxid): S {
   const disk = { ...store.disk, log: store.disk.log.filter((txn) => txn.zxid <= zxid) }
-  return reload({ ...store, disk })
+  const cut = reload({ ...store, disk })
+  // Apache reports the zxid of TRUNC, even if its snapshot has brought later transactions back.
+  return lacks(store, 'BROADCAST-41') ? { ...cut, database: { ...cut.database, lastProcessed: zxid } } : cut
 }
 
 /** BROADCAST-58: writes a snapshot of the database to disk; log records that it covers are no longer needed. */
 export function saveSnapshot<S extends Store>(store: S): S {
   const { lastProcessed, txns } = store.database
   const log = store.disk.log.filter(({ zxid }) => zxid > lastProcessed)
-  return { ...store, disk: { ...store.disk, snapshot: { zxid: lastProcessed, txns }, log } }
+  const snapshot: Snapshot = {
+    zxid: lastProcessed,
+    txns,
+    ...(lacks(store, 'BROADCAST-41') && { isOwn: true }),
+  }
+  return { ...store, disk: { ...store.disk, snapshot, log } }
 }
 
 /**
@@ -104,7 +112,7 @@ export function flush<S extends Store>(store: S): S {
  */
 export function fastForward<S extends Store>(store: S): S {
   const { disk, database } = store
-  if (lastLogged(disk) < database.lastProcessed) return reload(store)
+  if (lastLogged(disk) < database.lastProcessed && !lacks(store, 'BROADCAST-63')) return reload(store)
   return applyAll(
     store,
     disk.log.filter(({ zxid }) => zxid > database.lastProcessed),

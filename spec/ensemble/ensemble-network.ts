@@ -59,6 +59,8 @@ export interface EnsembleSetup {
   readonly counterLimit?: number
   /** Other quorums than majorities. */
   readonly quorums?: QuorumRules
+  /** The rules whose repair the servers lack, separated by commas. */
+  readonly without?: string | undefined
 }
 
 /** What a step reports to the world: the machines' notes, served writes, requests that a leader ignores, and violations that no state shows. */
@@ -79,6 +81,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     forceSnapSync: setup.snap,
     committedLogLimit: 500,
     counterLimit: setup.counterLimit ?? lastCounter,
+    ...(setup.without && { without: setup.without.split(',') }),
     ...(setup.quorums === undefined
       ? {}
       : { quorums: quorumsBy(setup.quorums, all.slice(0, setup.servers)) }),

@@ -5,7 +5,8 @@
 import { followerOf, type FollowerContext, type FollowerEvent } from '../broadcast/follower-actions.js'
 import { leaderOf, type LeaderContext, type LeaderEvent } from '../broadcast/leader-context.js'
 import { followedBy, noEffects } from '../broadcast/effects.js'
-import { emptyDisk, restore } from '../broadcast/store.js'
+import { lacks } from '../broadcast/repairs.js'
+import { emptyDisk, lastLogged, reload, restore } from '../broadcast/store.js'
 import type { Disk, Effects, Ensemble, Store, Txn } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 import { overConnections, peersOf } from './connections.js'
@@ -94,7 +95,18 @@ const isOfAnother = ({ peer }: Extract<Server, { life: 'following' }>, event: Ev
 /** The server after an event, or null if no rule allows it. */
 export function stepServer(machines: Machines, server: Server, event: Event): ServerStep | null {
   const taken = takeEvent(machines, server, event)
-  return taken === null ? null : overConnections(server, event, taken)
+  if (taken === null) return null
+  return overConnections(server, event, event.type === 'DISK_ERROR' ? afterDiskError(taken) : taken)
+}
+
+/**
+ * A server without the repair of BROADCAST-63 still reloads a tree that a disk error has left ahead of its log. Apache's known
+ * bug there would hide the bugs of a change.
+ */
+function afterDiskError(step: ServerStep): ServerStep {
+  const { life, peer } = step.server
+  const isAhead = life === 'looking' && lastLogged(peer.disk) < peer.database.lastProcessed
+  return isAhead && lacks(peer, 'BROADCAST-63') ? { ...step, server: { life, peer: reload(peer) } } : step
 }
 
 /** Events of a server's life, which its role's machine doesn't get. */

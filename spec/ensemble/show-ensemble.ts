@@ -77,7 +77,7 @@ function showFollower({
   pending,
 }: Extract<Server, { life: 'following' }>['peer']): Fields {
   return {
-    ...some('kept until NEWLEADER', listed(notLogged)),
+    ...some('buffered', listed(notLogged)),
     ...(committed > 0 ? { 'committed of these': String(committed) } : {}),
     ...some('proposed', listed(pending)),
   }

@@ -11,7 +11,7 @@ import { canGoOn } from './changing-liveness.js'
 import { type ChangingStep, electionsByOwnLists, type OwnView } from './own-elections.js'
 
 export interface ChangingSetup
-  extends Pick<EnsembleSetup, 'snap' | 'anyTie'>, Partial<Pick<EnsembleSetup, 'history'>> {
+  extends Pick<EnsembleSetup, 'snap' | 'anyTie' | 'without'>, Partial<Pick<EnsembleSetup, 'history'>> {
   /** All servers, members or not, have sids from 1 on. */
   readonly servers: number
   /** The members at first, and those that clients ask for, one after the other. */

@@ -5,6 +5,7 @@
 import { type AnyStateMachine, transition } from 'xstate'
 import { defaultSettings } from '../tree/default-settings.js'
 import type { Settings } from '../tree/tree-types.js'
+import { addedToService } from './added-to-service.js'
 import type { ServiceEvent, ServiceOutput } from './service-events.js'
 import { serviceMachineOver, type ServiceMachine } from './service-machine.js'
 import { readOnlyMachineOver } from './read-only-machine.js'
@@ -82,7 +83,7 @@ function initialOver(submodels: Submodels<unknown>): SteppedService['initial'] {
 }
 
 function stepped(submodels: Submodels<unknown>, machine: AnyStateMachine): SteppedService {
-  const { value } = machine.getInitialSnapshot(undefined as never)
+  const { value, context } = machine.getInitialSnapshot(undefined as never)
 
   function step(state: Service, event: ServiceEvent): Step {
     const snapshot = machine.resolveState({ value, context: state })
@@ -119,7 +120,8 @@ function stepped(submodels: Submodels<unknown>, machine: AnyStateMachine): Stepp
     return events
   }
 
-  return { initial: initialOver(submodels), step, allowed }
+  const variables = addedToService(context)
+  return { initial: (...given) => ({ ...variables, ...initialOver(submodels)(...given) }), step, allowed }
 }
 
 /** Why no transition takes an event. */

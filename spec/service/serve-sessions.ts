@@ -297,7 +297,9 @@ function goneFrom(service: Service, id: ConnectionId, submodels: Parts): Service
     watches: submodels.forget(service.watches, id),
     connections: put(service.connections, id, { ...connection, life: 'gone' }),
   }
-  return session?.connection === id ? send(gone, session, { type: 'DISCONNECT' }, submodels) : gone
+  return session?.connection === id
+    ? send(gone, session, { type: 'DISCONNECT', now: service.now }, submodels)
+    : gone
 }
 
 /** The service closes a connection after its last output. */

@@ -65,6 +65,7 @@ interface Commit {
 /** The whole service; immutable. `W` is the watcher model's representation of watches. */
 export interface Service<W = unknown> {
   readonly settings: Settings
+  /** The time of the last event, in milliseconds since 1970. */
   readonly now: number
   /** The last write's zxid. */
   readonly zxid: Zxid
@@ -75,7 +76,10 @@ export interface Service<W = unknown> {
   readonly sessions: ReadonlyMap<SessionId, Session>
   readonly connections: ReadonlyMap<ConnectionId, Connection>
   readonly watches: W
-  /** The output of the last event, in order. */
+  /**
+   * The output of the last event, in order. To refuse a request, an action returns `failing(code, rule)(service, event)`, with
+   * `failing` from `serve-requests.ts`.
+   */
   readonly outputs: readonly ServiceOutput[]
   /** The rules that decided the last event. */
   readonly rules: readonly string[]

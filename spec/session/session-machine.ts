@@ -51,7 +51,7 @@ export type SessionEvents =
   /** The server has received a request from the session's client. */
   | { readonly type: 'TOUCH'; readonly now: number }
   /** The session's connection has ended. */
-  | { readonly type: 'DISCONNECT' }
+  | { readonly type: 'DISCONNECT'; readonly now: number }
   /** The client reconnects: a handshake on another connection has the session's id. */
   | {
       readonly type: 'RENEW'

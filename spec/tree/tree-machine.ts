@@ -12,7 +12,10 @@ import * as multiChecks from './multi-checks.js'
 export interface TreeContext {
   /** The request, with the tree that it is checked against. Null until REQUEST arrives; one run decides one request. */
   readonly asked: Case | null
-  /** The request's result: its error, 0 for success, and the rule that decided. */
+  /**
+   * The request's result: its error, 0 for success, and the rule that decided. To refuse a request, a transition has
+   * `target: '#refused'` and `actions: { type: 'refuse', params: { err: 'NoAuth', rule: 'MINE-1' } }`.
+   */
   readonly outcome: { readonly err: number; readonly rule: string } | null
 }
 

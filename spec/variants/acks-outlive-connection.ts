@@ -1,5 +1,5 @@
 /**
- * Apache ZooKeeper up to 3.9.6: an acknowledgement still counts after its learner's connection ended, although the
+ * Apache ZooKeeper: an acknowledgement still counts after its learner's connection ended, although the
  * returning learner has to cut and receive the proposal again.
  */
 import { named } from '../notation/named.js'

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper up to 3.9.6: an observer writes `currentEpoch` at NEWLEADER, and logs the writes of DIFF only after UPTODATE. */
+/** Apache ZooKeeper: an observer writes `currentEpoch` at NEWLEADER, and logs the writes of DIFF only after UPTODATE. */
 import {
   type FollowerContext,
   type FollowerEvent,

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper up to 3.9.6: a server that takes over a restored tree keeps its earlier log, and later leads with both. */
+/** Apache ZooKeeper: a server that takes over a restored tree keeps its earlier log, and later leads with both. */
 import {
   type FollowerContext,
   type FollowerEvent,

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper up to 3.9.6: an established leader sends UPTODATE while members are pending, and its learner makes them active. */
+/** Apache ZooKeeper: an established leader sends UPTODATE while members are pending, and its learner makes them active. */
 import { named } from '../notation/named.js'
 import { advance, type LeaderContext, type LeaderEvent } from '../broadcast/leader-context.js'
 import { send } from '../broadcast/effects.js'

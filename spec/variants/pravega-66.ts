@@ -1,5 +1,5 @@
 /**
- * Two bugs lead to this. Apache ZooKeeper up to 3.9.6 deletes `.next` when it starts, so that the second start doesn't find it. And
+ * Two bugs lead to this. Apache ZooKeeper deletes `.next` when it starts, so that the second start doesn't find it. And
  * if `zoo.cfg` can't be written (pravega/zookeeper-operator 66), new members are acknowledged and never stored.
  */
 import { named } from '../notation/named.js'

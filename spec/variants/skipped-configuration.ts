@@ -1,4 +1,4 @@
-/** Apache ZooKeeper up to 3.9.6: a leader sends its pending configuration to a learner that lacks its active one. */
+/** Apache ZooKeeper: a leader sends its pending configuration to a learner that lacks its active one. */
 import { provide } from './provide.js'
 import { defineVariant } from './variant.js'
 

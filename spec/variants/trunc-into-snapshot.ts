@@ -1,5 +1,5 @@
 /**
- * Apache ZooKeeper up to 3.9.6: on TRUNC to a zxid before its snapshot, a learner only cuts its log, and serves the
+ * Apache ZooKeeper: on TRUNC to a zxid before its snapshot, a learner only cuts its log, and serves the
  * uncommitted writes of the snapshot.
  */
 import { provide } from './provide.js'

@@ -1,6 +1,6 @@
 /**
- * Apache ZooKeeper up to 3.9.6: a learner that loses its leader during synchronization drops its memory only after
- * SNAP, not after TRUNC.
+ * Apache ZooKeeper: a learner that loses its leader during synchronization drops its memory only after
+ * SNAP, and not after TRUNC or DIFF.
  */
 import { named } from '../notation/named.js'
 import type { FollowerContext, FollowerEvent } from '../broadcast/follower-actions.js'
@@ -19,7 +19,7 @@ export const variant = defineVariant({
     follower: provide({
       actions: {
         forgetSynchronization: does((follower) =>
-          follower.syncMode === 'TRUNC' ? follower : reload(follower),
+          follower.syncMode === 'SNAP' ? reload(follower) : follower,
         ),
       },
     }),

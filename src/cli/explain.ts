@@ -95,7 +95,7 @@ function findInSpec(index: SpecIndex, asked: string, isKnownMessage: boolean): R
 
 function formatMiss(index: SpecIndex, asked: string): string {
   if (isPastedText(asked))
-    return `This log line has none of the ${index.messages.length} messages in docs/log-messages.md.\nTry it with its exception and the lines around it, or look up one of its words.\n`
+    return `This log line has none of the ${index.messages.length} messages in docs/data/log-messages.md.\nTry it with its exception and the lines around it, or look up one of its words.\n`
   const meant = suggestionFor(index, asked)
   return `The spec has nothing about ${asked}${meant === undefined ? '' : `; did you mean ${meant}?`}\n`
 }

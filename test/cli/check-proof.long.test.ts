@@ -107,10 +107,10 @@ test.serial(
   'a check that is interrupted in the corners is unfinished, and says nothing of the proof',
   async (t) => {
     const [stop, output] = [new AbortController(), kept()]
-    const stopping: Engine = { ...engine, walkEach: (...args) => (stop.abort(), engine.walkEach(...args)) }
+    const stopping: Engine = { ...engine, runJob: (...args) => (stop.abort(), engine.runJob(...args)) }
     const args = ['--model', 'ensemble', '--servers', '2', '--variant', exampleFile('batched-acks')]
     t.is(await checkWith(stopping, args, output, stop.signal), 3)
-    t.regex(output.text(), /^unfinished: [^]*proof {8}not known/)
+    t.regex(output.text(), /^unfinished: [^]*proof {8}not known/m)
   },
 )
 
@@ -197,10 +197,10 @@ test.serial(
   async (t) => {
     const [stop, output] = [new AbortController(), kept()]
     const write = (text: string) => (text.startsWith('warning:') && stop.abort(), output.aside.write(text))
-    const walkEach = () => t.fail('the search has begun') as never
+    const runJob = () => t.fail('the search has begun') as never
     const bounds = '--model ensemble --servers 2 --epochs 1 --crashes 0 --history 0'.split(' ')
     const args = ['--variant', 'spec/variants/zookeeper-4643.ts', ...bounds]
-    t.is(await checkWith({ ...engine, walkEach }, args, { ...output, aside: { write } }, stop.signal), 3)
+    t.is(await checkWith({ ...engine, runJob }, args, { ...output, aside: { write } }, stop.signal), 3)
     t.regex(output.said().replaceAll(/\s+/g, ' '), /warning: .* leaves the proof .*PROOF-37/)
     t.regex(output.text(), /\nverdict on zookeeper-4643: unfinished; it leaves the proof/)
   },

@@ -21,10 +21,9 @@ const lastLines =
 test.serial(
   'each changed model is searched, and the last lines have the command for its violation',
   async (t) => {
-    const { code, text, all } = await check(t, 'sync-at-once')
+    const { code, text } = await check(t, 'sync-at-once')
     t.is(code, 1)
-    t.regex(all(), /^provisional: no violation within the bounds of ensemble;[^]*\nviolated: answers/m)
-    t.notRegex(text(), /provisional/)
+    t.regex(text(), /^so far: no [^]* of ensemble with [^]*larger\s+bounds\s+follow\n[^]*violated: answers/)
     const [, rule, flags] = lastLines.exec(text()) ?? []
     t.deepEqual([rule, flags], ['SERVICE-33', '--model answers --clients 2'])
     t.is((await check(t, 'sync-at-once', `${flags} --no-beyond`)).code, 1)

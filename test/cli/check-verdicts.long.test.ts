@@ -73,7 +73,7 @@ test.serial('a change that changes nothing is not exercised', async (t) => {
   t.is((await run('--variant', variantOf(t, '(machine) => machine'))).code, 3)
   const { code, text } = await run('--variant', variantOf(t, 'patch({})'))
   t.is(code, 3)
-  t.regex(text, /^not exercised: wire[^]*no state shows a difference/)
+  t.regex(text, /^not exercised: wire[^]*no state shows a difference/m)
   t.regex(text, /random walks at these bounds show no difference either/)
 })
 
@@ -83,7 +83,7 @@ test.serial('a change that holds at its bounds and breaks at larger ones is viol
   const small = ['--variant', change, '--model', 'ensemble', '--crashes', '0', '--workers', '1']
   const output = kept()
   t.is(await checkWith(engine, small, output, new AbortController().signal), 1)
-  t.regex(output.text(), /^violated: ensemble with 3 servers, /)
+  t.regex(output.text(), /^violated: ensemble with 3 servers, /m)
   t.regex(output.text(), /\nBROADCAST-28 is violated after /)
 })
 
@@ -209,9 +209,8 @@ test.serial('--raise-bounds raises the bounds until something is violated', asyn
   )
   const { code, text } = await run('--variant', late, '--outstanding', '1', '--raise-bounds')
   t.is(code, 1)
-  t.regex(text, /^not exercised: wire, outstanding 1/)
-  t.regex(text, /\n {2}--outstanding 2: not exercised, \d+ distinct states/)
-  t.regex(text, /\nviolated: wire, outstanding 3/)
+  t.regex(text, /^so far: no difference from the spec in all \d+ states of wire/)
+  t.regex(text, /\nviolated: wire with --outstanding 3/)
   t.regex(text, /largest bounds explored completely: --outstanding 2\n/)
 })
 
@@ -222,7 +221,7 @@ atNight(test.serial)(
     const small = ['--model', 'restoration', '--servers', '2', '--transactions', '0', '--crashes', '0']
     const { code, text } = await run('--variant', restored, ...small)
     t.is(code, 1)
-    t.regex(text, /^violated: restoration with --.* --later\n/)
+    t.regex(text, /^violated: restoration with --.* --later\n/m)
     const failing = variantOf(t, 'patch({ states: { broadcast: { on: { DISK_ERROR: null } } } })', 'follower')
     const disk = await run('--variant', failing, '--model', 'ensemble', '--servers', '2', '--crashes', '0')
     t.is(disk.code, 3)
@@ -235,7 +234,7 @@ test.serial('a change that needs a second crash is found beyond its bounds', asy
   const change = exampleFile('epoch-twice')
   const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
   t.is(code, 1)
-  t.regex(text, /^violated: ensemble with --crashes 2\n/)
+  t.regex(text, /^violated: ensemble with --crashes 2\n/m)
 })
 
 atNight(test.serial)(

@@ -3,15 +3,14 @@ import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
-import { recordedOf } from '../../tools/check/known-bugs-page.js'
-import { knownBugs } from '../../tools/check/known-bugs.js'
+import { knownBugs, readStateCounts } from '../../tools/check/known-bugs.js'
 import { cliPath } from '../support/cli.js'
 import { atNight, rotate } from '../support/skips.js'
 
 const page = readFileSync('docs/known-bugs.md', 'utf8')
-const command = /^\| reproduce a bug.*`npx zoospec (.*)`/m.exec(page)![1]!
+const command = /^npx zoospec (.*?) +# finds the bug/m.exec(page)![1]!
 
-const small = knownBugs().filter((id) => recordedOf(page, id)!.distinct < 20_000)
+const small = knownBugs().filter((id) => readStateCounts()[id]! < 20_000)
 const large = knownBugs().filter((id) => !small.includes(id))
 
 function reproduce(id: string): Promise<{ code: unknown; stdout: string; stderr: string }> {

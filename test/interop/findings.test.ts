@@ -1,4 +1,4 @@
-/** Runs the scenarios of docs/findings.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
+/** Runs the scenarios of docs/deviations.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { type Outcome, runScenario } from '../../src/conform/real/io/run-scenario.js'

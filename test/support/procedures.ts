@@ -5,13 +5,13 @@ import { check, requestOf } from '../../src/check/io/explore-space.js'
 
 export const folder = 'spec/reconfiguration/procedures'
 
-/** The rule that a procedure breaks with the length of the shortest path to it, or `holds`. */
+/** The rule that a procedure breaks with the length of the shortest path to it, or `holds`. No server crashes unless `bounds` says so. */
 export async function verdictOf(
   text: string,
   bounds: Readonly<Record<string, number | boolean>> = {},
   maxStates = 3_000_000,
 ): Promise<readonly [rule: string, steps: number]> {
-  const result = await check(procedureSpace('own.txt', text, bounds), {
+  const result = await check(procedureSpace('own.txt', text, { crashes: 0, ...bounds }), {
     request: requestOf('own.txt'),
     maxStates,
   })

@@ -113,7 +113,7 @@ export function reattach(
 /** A connection has ended; its session stays until it is overdue (SESSION-46). */
 export function detach(sessions: Sessions, connection: ConnectionId): Sessions {
   const session = [...sessions.values()].find((each) => each.connection === connection)
-  return (session && step(sessions, session.id, { type: 'DISCONNECT' })?.sessions) ?? sessions
+  return (session && step(sessions, session.id, { type: 'DISCONNECT', now: 0 })?.sessions) ?? sessions
 }
 
 /** Sets a session's owner: the server on which it was opened or renewed (SESSION-50). */

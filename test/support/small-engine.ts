@@ -36,7 +36,7 @@ export function smallEngine(requests: EngineRequests = []): Engine {
     mutated: ['lamp'],
     optionsOfFile: async () => undefined,
     checkMutant: async () => ({ killedBy: null, isExercised: true, states: 1, seconds: 1 }),
-    async *walkEach() {},
+    runJob: async () => undefined,
     replayable: async ({ bounds }) => new ModelWalk(model(bounds)),
     async runCheck(request, options, onProgress, signal) {
       requests.push({ request, options })

@@ -9,7 +9,6 @@ import { systems } from '../../src/check/systems/systems-table.js'
 import { check } from '../../src/check/io/explore-space.js'
 import { sourceOf } from '../../src/check/io/requested-space.js'
 import { amount, bytes, duration } from '../../src/base/text/format-numbers.js'
-import { formatBounds } from './known-bugs-page.js'
 import { largerBounds } from './larger-bounds.js'
 import { exploreRaised, raisedAlone, raisedInPairs } from './raised-bounds.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
@@ -43,4 +42,12 @@ async function checkPairs(states: number): Promise<void> {
       const flags = flagsBeyond(raised.bounds, defaultsOf(system))
       printResult(system.name, flags, await exploreRaised(system, raised, states))
     }
+}
+
+/** Bounds as flags of `zoospec check`. */
+function formatBounds(bounds: Readonly<Record<string, number | boolean | string>>): string {
+  const flags = Object.entries(bounds).map(([name, value]) =>
+    typeof value === 'boolean' ? `--${value ? '' : 'no-'}${name}` : `--${name} ${String(value)}`,
+  )
+  return flags.length === 0 ? 'the usual ones' : `\`${flags.join(' ')}\``
 }

@@ -1,14 +1,15 @@
 /**
- * `npm run task bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the table of
- * `docs/known-bugs.md`. `npm run task bugs -- ID ...` does this for some bugs, and keeps the other rows.
+ * `npm run task bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the
+ * sizes of the searches to `known-bugs-states.json`. `npm run task bugs -- ID ...` does this for some bugs.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requestFrom } from '../../src/check/io/counterexample-files.js'
 import { engine } from '../../src/check/io/engine.js'
 import { check } from '../../src/check/io/explore-space.js'
 import { retrace } from '../../src/check/io/retrace.js'
 import { writeScenario } from '../../src/check/files/counterexample-scenario.js'
+import type { Counterexample } from '../../src/check/model/counterexample.js'
 import { defaultsOf, modelsFor } from '../../src/check/model/model-options.js'
 import { sequenceOf } from '../../src/diagram/sequence/sequence.js'
 import { addFootnotes } from '../../src/diagram/footnotes.js'
@@ -16,9 +17,16 @@ import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { systems } from '../../src/check/systems/systems-table.js'
 import { loadVariant } from '../../src/check/io/variant-file.js'
-import { knownBugs } from './known-bugs.js'
-import { bugFolder, root, table, variantFile } from '../checkout.js'
-import { bugPage, type FoundBug } from './known-bugs-page.js'
+import { knownBugs, readStateCounts, statesFile } from './known-bugs.js'
+import { bugFolder, root, variantFile } from '../checkout.js'
+
+interface FoundBug {
+  readonly id: string
+  readonly title: string
+  readonly distinct: number
+  readonly seconds: number
+  readonly counterexample: Counterexample
+}
 
 /** Throws an Error if the bug isn't found. */
 async function find(id: string): Promise<FoundBug> {
@@ -31,12 +39,11 @@ async function find(id: string): Promise<FoundBug> {
   if (system === undefined) throw new Error(`${id}: no model runs ${changed.join(', ')}`)
   const bounds = { ...defaultsOf(system), ...own }
   const request = { model: system.name, bounds, variant: file }
-  const { violations, generated, distinct, seconds } = await check(system.make(bounds, variant), { request })
+  const { violations, distinct, seconds } = await check(system.make(bounds, variant), { request })
   const [found] = violations
   if (found === undefined) throw new Error(`${id}: no violation at its bounds`)
   const { counterexample } = await retrace(engine, found)
-  const { title, forbidden } = variant
-  return { id, title, forbidden, bounds: variant.bounds, generated, distinct, seconds, counterexample }
+  return { id, title: variant.title, distinct, seconds, counterexample }
 }
 
 function keep({ id, title, counterexample }: FoundBug): void {
@@ -53,15 +60,15 @@ function keep({ id, title, counterexample }: FoundBug): void {
 
 process.chdir(root)
 const asked = process.argv.slice(2)
-const bugs: FoundBug[] = []
+const counts = { ...readStateCounts() }
 for (const id of asked.length > 0 ? asked : knownBugs()) {
   const bug = await find(id)
   keep(bug)
-  bugs.push(bug)
+  counts[id] = bug.distinct
   const { counterexample, distinct, seconds } = bug
   const { violation, steps } = counterexample
   process.stdout.write(
     `${id.padEnd(26)} ${violation.rule.padEnd(13)} ${steps.length} steps, ${distinct.toLocaleString('en-US')} states, ${seconds.toFixed(1)} s\n`,
   )
 }
-writeFileSync(table, bugPage(existsSync(table) ? readFileSync(table, 'utf8') : undefined, bugs, knownBugs()))
+writeFileSync(statesFile, `${JSON.stringify(counts, [...knownBugs()], 2)}\n`)

@@ -1,43 +1,34 @@
 /** The pieces of Markdown that the lists of Apache's bugs share. Links are relative to `docs/`. */
 import { issueAddress } from '../../src/base/rules/apache-issues.js'
+import { capitalize } from '../../src/base/text/capitalize.js'
 import { slug } from '../../src/site/render-markdown.js'
-import { currentRelease } from '../install/apache-releases.js'
-import type { ApacheBug } from '../traceability/apache-bugs.js'
+import { apacheReleases } from '../install/apache-releases.js'
+import { type ApacheBug, isOpen } from '../traceability/apache-bugs.js'
 
 export const generatedMark =
   '<!-- Written by `npm run generate deviations` from the notes in spec/. Edit the notes. -->'
 
-export const adviceLimit = `Tests carry out the advice for bugs that lose data on ${currentRelease}, unless it is marked as untried. They check that it does no harm, not that it prevents each loss.`
-
-const formatReleases = ({ observed, read, fixed }: ApacheBug): string =>
-  Object.entries({ observed, read, fixed })
+function formatReleases({ observed, read, fixed }: ApacheBug): string {
+  const parts = Object.entries({ observed, read, fixed })
     .filter(([, releases]) => releases.length > 0)
     .map(([kind, releases]) => `${kind} in ${releases.join(', ')}`)
-    .join('; ')
-
-const linkIssues = ({ issues }: ApacheBug): readonly string[] =>
-  issues.map((issue) => `[${issue}](${issueAddress(issue)})`)
-
-/** Without a section of the findings, the animation's variant has the details. */
-function linkDetails({ animation, section }: ApacheBug): readonly string[] {
-  const variant = /^bugs\/(.+)\.txt$/.exec(animation ?? '')?.[1]
-  const details = section ? `findings.md#${section}` : variant && `../spec/variants/README.md#${variant}`
-  return [
-    ...(animation ? [`[Play the animation](${animation})`] : []),
-    ...(details ? [`[Details](${details})`] : []),
-  ]
+  return capitalize(parts.join('; ').replace(apacheReleases.join(', '), 'all releases'))
 }
 
-/** @param heading the marks of its heading, such as `###` */
+/**
+ * Of a fixed bug it shows only the first sentence, which has the cause.
+ * @param heading the marks of its heading, such as `###`
+ */
 export function formatBug(bug: ApacheBug, heading: string): string {
-  const code = bug.code.map((name) => `\`${name}\``).join(', ')
-  const facts = [...linkDetails(bug), bug.rules.join(', '), ...linkIssues(bug), formatReleases(bug), code]
-  return `${heading} ${bug.name}\n\n${bug.text} **Advice:** ${bug.advice}\n\n${facts.join(' · ')}`
+  const { name, text, advice, rules, issues, animation } = bug
+  const cause = isOpen(bug) ? text : text.split(/(?<=\.) (?=[A-Z\d])/)[0]!
+  const sources = [...rules, ...issues.map((issue) => `[${issue}](${issueAddress(issue)})`)].join(', ')
+  const play = animation === undefined ? '' : ` [Animation](${animation}).`
+  const remedy = advice === 'We know of no workaround.' ? '' : ` **Advice:** ${advice}`
+  return `${heading} ${name}\n\n${cause}${remedy}\n\n${formatReleases(bug)} (${sources}).${play}`
 }
 
-export const linkLoss = ({ name }: ApacheBug): string => `[${name}](deviations.md#${slug(name)})`
-
-export const formatAnchor = (id: string): string => `<span id="${id}"></span>`
+export const linkEntry = ({ name }: ApacheBug): string => `[${name}](deviations.md#${slug(name)})`
 
 export const formatTable = (
   header: readonly string[],

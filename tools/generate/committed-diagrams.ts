@@ -11,6 +11,7 @@ import { diagramsPage } from './diagrams-page.js'
 import { drawFlows } from './message-flows.js'
 import { fullDiagramSources } from '../../src/diagram/full/full-diagrams.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
+import { FieldTables } from './machine-fields.js'
 import { indexOf, pageOf, type DrawnMachine, type ShownPicture } from './subsystem-page.js'
 
 /** Reads the current page, so that its hand-written part is kept; undefined if there is none. */
@@ -43,9 +44,12 @@ export function subsystemPages(
   picturesOf: (registered: RegisteredMachine) => readonly ShownPicture[],
 ): Map<string, string> {
   const bySubsystem = new Map<string, DrawnMachine[]>()
+  const ofSpec = machines.filter(({ layer }) => layer === 'spec')
+  const tables = new FieldTables(ofSpec.map(({ file }) => file))
   for (const registered of machines) {
+    const fields = ofSpec.includes(registered) ? tables.format(registered.file) : []
     const drawn = bySubsystem.get(registered.subsystem) ?? []
-    bySubsystem.set(registered.subsystem, [...drawn, { registered, files: picturesOf(registered) }])
+    bySubsystem.set(registered.subsystem, [...drawn, { registered, files: picturesOf(registered), fields }])
   }
   const pages = new Map<string, string>()
   for (const [subsystem, drawn] of bySubsystem) {

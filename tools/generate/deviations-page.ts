@@ -1,77 +1,85 @@
-/** Formats `docs/deviations.md` from the notes of the rules. */
+/** Formats `docs/deviations.md`, up to its findings, from the notes of the rules. */
 import { rules } from '../../src/base/io/read-rules.js'
-import { slug } from '../../src/site/render-markdown.js'
-import { sitePages } from '../../src/site/site-pages.js'
-import { newestRelease } from '../install/apache-releases.js'
-import { type ApacheBug, isOpen } from '../traceability/apache-bugs.js'
+import { currentRelease, newestRelease } from '../install/apache-releases.js'
+import { type ApacheBug, concernsReconfig, isOpen } from '../traceability/apache-bugs.js'
 import { type DeviationNote, type Harm, parseRepairs } from '../traceability/deviation-notes.js'
-import { adviceLimit, formatBug, formatTable, generatedMark } from './bug-markdown.js'
-import { lostWritesSection } from './lost-writes-section.js'
+import { formatBug, formatTable, generatedMark } from './bug-markdown.js'
 
 export function deviationsPage(notes: readonly DeviationNote[], bugs: readonly ApacheBug[]): string {
   const bugsOf = (harm: Harm) => bugs.filter((bug) => bug.harm === harm)
-  const counts = [...new Set(bugs.map(({ harm }) => harm))].map((harm) => [
-    `[${harm}](#${slug(harm)})`,
+  const notesOf = (harm: Harm) => notes.filter((note) => note.harm === harm)
+  const countRow = (harm: Harm, anchor: string) => [
+    `[${harm}](#${anchor})`,
     bugsOf(harm).length,
     bugsOf(harm).filter(isOpen).length,
-  ])
-  const details = notes.filter(({ harm }) => harm === 'detail')
+  ]
+  const counts = [
+    countRow('loses data', 'how-zookeeper-lost-data'),
+    countRow('grants access', 'grants-access'),
+    countRow('unavailable', 'unavailable'),
+  ]
+  const openLosses = bugsOf('loses data').filter(isOpen)
+  const fixedLosses = bugsOf('loses data').filter((bug) => !isOpen(bug))
+  const repairs = [...rules().values()].flatMap(parseRepairs)
   return `# Where Apache deviates
 
-This page lists where Apache ZooKeeper's server is known to depart from the rules, and what an operator can do about it. The most [harmful](../spec/README.md#notes-on-deviations) bugs come first. The last section lists [our own fixes](#our-repairs) of the protocol.
+This page lists the known bugs of Apache ZooKeeper 3.8 to ${newestRelease}, with advice for operators. It ends with [our own fixes](#our-repairs) of the protocol, and with [commands that reproduce the bugs](#findings-by-release).
 
 ${formatTable(['harm', 'bugs', `without a known fix in ${newestRelease}`], counts)}
 
-- **Observed** means that [a run](findings.md#findings-by-release) on these releases showed it, and **read** means that we only found it by reading their source code. Other releases may deviate too.
-- If a bug has no link to an issue, we know of no report.
-- ${adviceLimit} Most other advice follows from the cause, and is untried.
+- **Observed** means that a run showed the bug, and **read** means that we only found it in the source code. "All releases" are the [ones that we checked](../spec/README.md#checked-releases). Others may have the bug too.
+- If an entry links to no issue, we know of no report, and if it has no advice, we know of no workaround. \`npx zoospec explain RULE\` prints more, with the place in Apache's code.
+- Tests carry out the advice for bugs that lose data on ${currentRelease}, unless it is marked as untried. They check that it does no harm, not that it prevents each loss. Most other advice is untried.
+
+A *learner* is a follower or an observer. When it catches up with its leader, it receives the missing writes (DIFF), an order to truncate its log (TRUNC), or a snapshot (SNAP). The packets NEWLEADER and UPTODATE end that exchange.
 
 ${generatedMark}
 
-${lostWritesSection(bugsOf('loses data'))}
+## How ZooKeeper lost data
+
+These bugs can lose an acknowledged write, or leave servers with different data. If your servers differ already, [find out what happened](backup.md#after-an-incident) before you restart or empty one.
+
+### Open bugs
+
+${formatBugs(
+  openLosses.filter((bug) => !concernsReconfig(bug)),
+  '####',
+)}
+
+### Open bugs when members change
+
+${formatBugs(openLosses.filter(concernsReconfig), '####')}
+
+### Fixed bugs
+
+Unless a fix in 3.8 is listed, all checked releases of 3.8 still have the bug. [Known bugs](known-bugs.md) also lists those of older releases.
+
+${formatBugs(fixedLosses, '####')}
+
 ## Grants access
 
-${formatBugs(bugsOf('grants access'))}
+${formatBugs(bugsOf('grants access'), '###')}
 
 ## Unavailable
 
-${formatBugs(bugsOf('unavailable'))}
+${formatBugs(bugsOf('unavailable'), '###')}
 
-## Withheld
+## Other deviations
 
-We don't publish the harm, or the place in Apache's code, of the deviations from ${listRules(notes.filter(({ harm }) => harm === 'withheld'))}.
+As far as we know, ${notesOf('detail').length} further deviations cause none of these harms. Each is described in a note below its rule: ${listRules(notesOf('detail'))}. Departures from the optional Hardening rules may lack a note.
 
-## Details
-
-As far as we know, ${details.length} further deviations cause none of these harms, although [clients can notice some of them](findings.md#clients). Each is described in a note below its rule. Rules of the class Hardening demand more than Apache promises, so not every departure from those rules has a note.
-
-${formatChapters(notes)}
+We don't publish the details of the deviations from ${listRules(notesOf('withheld'))}.
 
 ## Our repairs
 
-These rules contain steps that zoospec has added to the protocol. If an ensemble mixes both implementations, don't expect Apache's servers to take these steps.
+zoospec has added these steps to the protocol. Apache's servers don't take them, so in an ensemble that mixes both, the bugs of an Apache leader can also affect zoospec's followers.
 
-| rule | repair |
-| --- | --- |
-${[...rules().values()]
-  .flatMap(parseRepairs)
-  .map(({ rule, text }) => `| ${rule} | ${text} |`)
-  .join('\n')}
+${repairs.map(({ rule, text }) => `- ${rule}: ${text}`).join('\n')}
 `
 }
 
-const listRules = (notes: readonly { rule: string }[]): string =>
+const listRules = (notes: readonly DeviationNote[]): string =>
   [...new Set(notes.map(({ rule }) => rule))].join(', ')
 
-const formatBugs = (bugs: readonly ApacheBug[]): string =>
-  bugs.map((bug) => formatBug(bug, '###')).join('\n\n')
-
-/** Lists each chapter with a deviation, also one without details. */
-const formatChapters = (notes: readonly DeviationNote[]): string =>
-  sitePages
-    .flatMap(({ title, source }) => {
-      const own = notes.filter(({ rule }) => rules().get(rule)!.file === source)
-      const listed = listRules(own.filter(({ harm }) => harm === 'detail')) || 'only the bugs above'
-      return own.length === 0 ? [] : `- [${title}](../${source}): ${listed}`
-    })
-    .join('\n')
+const formatBugs = (bugs: readonly ApacheBug[], heading: string): string =>
+  bugs.map((bug) => formatBug(bug, heading)).join('\n\n')

@@ -6,7 +6,6 @@ import {
   foldFullDiagram,
   mainSubsystems,
   fullDiagramsOf,
-  serverFullDiagram,
   titleOf,
   withOverviews,
 } from '../../src/site/drawn-machines.js'
@@ -39,7 +38,7 @@ export function diagramsPage(page: string, drawings: Drawings): string {
   const above = mainSubsystems.flatMap((name) => fullDiagramsOf(name, drawings.names))
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
-    if (name === 'composition') return fullDiagramParagraphs([serverFullDiagram], drawings)
+    if (name === 'composition') return fullDiagramParagraphs(['poster-composition.svg'], drawings)
     if (name !== 'others') return subsystemParagraphs(name, drawings)
     return others.flatMap((each) => [
       `### ${each}`,
@@ -89,10 +88,9 @@ function foldedMachines(group: readonly RegisteredMachine[], { names }: Drawings
       (name) => `![${layerNames[each.layer]}: ${name.replace(/^\w+-|\.svg$/g, '')}](diagrams/${name})`,
     ),
   )
-  const summary = group
-    .map(({ layer, machine }) => `the ${layerNames[layer]}’s <b>${machine.id}</b>`)
-    .join(' and ')
+  const [{ layer, machine }] = group as [RegisteredMachine]
+  const summary = `<b>${machine.id}</b>${layer === 'src' ? ' (implementation)' : ''}`
   const parts = pictures.flatMap((each) => each.slice(1))
   const wholes = pictures.map(([whole]) => whole)
-  return fold(`All transitions of ${summary}`, [...wholes, '', ...parts].join('\n').trim(), isOpen)
+  return fold(`All transitions: ${summary}`, [...wholes, '', ...parts].join('\n').trim(), isOpen)
 }

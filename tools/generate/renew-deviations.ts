@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { buildBugLists } from './bug-lists.js'
 
-for (const [path, page] of buildBugLists()) {
+for (const [path, page] of await buildBugLists()) {
   writeFileSync(path, page)
   process.stdout.write(`${path} regenerated\n`)
 }

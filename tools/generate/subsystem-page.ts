@@ -20,6 +20,8 @@ export type ShownPicture = Pick<DiagramFile, 'name' | 'part'>
 export interface DrawnMachine {
   readonly registered: RegisteredMachine
   readonly files: readonly ShownPicture[]
+  /** The tables of its variables and events; empty for a machine of the implementation. */
+  readonly fields: readonly string[]
 }
 
 /** The whole page: the hand-written part of the current one, and the generated part. */
@@ -44,14 +46,14 @@ export function indexOf(bySubsystem: ReadonlyMap<string, readonly DrawnMachine[]
   })
   return `# The machines, drawn
 
-Each page has the pictures of its machines, and their transitions as tables. \`npm run diagrams\` draws them.
+Each page has the pictures of its machines, and their transitions as tables. For the spec's machines, it also lists the variables and events that a variant can use. \`npm run diagrams\` draws them.
 
 | page | machines of the spec | of the implementation |
 | --- | --- | --- |
 ${rows.join('')}`
 }
 
-function machinePart({ registered, files }: DrawnMachine): string {
+function machinePart({ registered, files, fields }: DrawnMachine): string {
   const { machine, layer, file } = registered
   const of = layer === 'spec' ? 'the spec' : 'the implementation'
   const title = `## ${machine.id}, a machine of ${of}`
@@ -75,6 +77,7 @@ function machinePart({ registered, files }: DrawnMachine): string {
     '| in | on | if | does | goes to | rules |\n| --- | --- | --- | --- | --- | --- |\n' + rows.join('\n'),
     ...ours.map((id) => `† ${id}: ${escape(formatMark(stepMarks()[id]!))}`),
     '</details>\n',
+    ...(fields.length === 0 ? [] : [`### ${machine.id}: variables and events`, `${fields.join('\n\n')}\n`]),
   ].join('\n\n')
 }
 

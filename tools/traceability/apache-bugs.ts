@@ -40,14 +40,14 @@ function mergeNotes(name: string, notes: readonly DeviationNote[]): ApacheBug {
   }
 }
 
-/** Within a harm, a bug comes earlier if it is open, was observed, needs no `reconfig`, has a write-up, and is unreported. */
+/** Within a harm, a bug comes earlier if it is open, was observed, needs no `reconfig`, has an animation, and is unreported. */
 const rank = (bug: ApacheBug): string =>
   [
     harms.indexOf(bug.harm),
     !isOpen(bug),
     bug.observed.length === 0,
     concernsReconfig(bug),
-    bug.section === undefined,
+    bug.animation === undefined,
     bug.issues.length > 0,
   ]
     .map(Number)

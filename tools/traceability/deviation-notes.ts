@@ -28,8 +28,6 @@ export interface DeviationNote extends NoteFields {
   /** The releases whose source shows it. */
   readonly read: readonly string[]
   readonly issues: readonly string[]
-  /** The anchor of its details in `docs/findings.md`. */
-  readonly section: string | undefined
 }
 
 export interface RepairNote {
@@ -41,12 +39,7 @@ type WrittenRule = Parameters<typeof parseRule>[0]
 
 const listPattern = ({ source }: RegExp): string => `((?:${source})(?:, (?:${source}))*)`
 const releases = listPattern(/\d+\.\d+\.\d+/)
-const evidenceParts = [
-  `Observed in ${releases}`,
-  `[Rr]ead in ${releases}`,
-  listPattern(issuePattern),
-  /docs\/findings\.md#([a-z-]+)/.source,
-]
+const evidenceParts = [`Observed in ${releases}`, `[Rr]ead in ${releases}`, listPattern(issuePattern)]
 const evidencePattern = new RegExp(`^${evidenceParts.map((part) => `(?:${part}(?:; |$))?`).join('')}$`)
 
 const fieldsPattern = new RegExp(
@@ -67,7 +60,7 @@ export function parseDeviations(rule: WrittenRule): readonly DeviationNote[] {
     const [prose, fields] = splitNote(note)
     const [, text = '', evidence = ''] =
       /^Deviation: (?:\([a-z, ]+\) )?(.+\.) \(([^()]+)\)$/.exec(prose) ?? []
-    const [, observed, read, issues, section] = evidencePattern.exec(evidence) ?? []
+    const [, observed, read, issues] = evidencePattern.exec(evidence) ?? []
     if (observed === undefined && read === undefined)
       throw new Error(
         `${rule.id}: expected "Deviation: SENTENCES (Observed in RELEASES)" or another form of spec/README.md#notes-on-deviations, found "${note}"`,
@@ -78,7 +71,6 @@ export function parseDeviations(rule: WrittenRule): readonly DeviationNote[] {
       observed: split(observed),
       read: split(read),
       issues: split(issues),
-      section,
       ...parseFields(rule.id, fields, text === 'Details withheld.'),
     }
   })

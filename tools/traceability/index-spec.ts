@@ -1,4 +1,4 @@
-/** Builds the spec's index: the pages, the machines' transitions, and every line that names a rule. */
+/** Builds the spec's index: the pages, the machines' transitions, and the places of each rule. */
 import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
 import { machines } from '../../src/diagram/machines.js'
 import { readSpecPage, type TableRow } from '../../src/base/rules/spec-page.js'
@@ -7,16 +7,10 @@ import type {
   IndexedMessage,
   IndexedRule,
   IndexedTransition,
-  Place,
   SpecIndex,
 } from '../../src/base/rules/spec-index.js'
-import {
-  type MissingFormReason,
-  forms,
-  inPageOrder,
-  type SourceFile,
-  type Traceability,
-} from './rule-forms.js'
+import type { SourceFile } from './find-places.js'
+import { type MissingFormReason, inPageOrder, type Traceability } from './rule-forms.js'
 
 /** Known deviations of a server: lines `RULE: deviation` or `RULE in "case" as "code": deviation` in a file of waivers. */
 const waivers = /^docs\/waivers\/(.*?)(-timing)?\.txt$/
@@ -35,16 +29,13 @@ export function indexSpec(
   const texts = new Map(
     pages.flatMap(({ path, rules: own }) => own.map((rule) => [rule.id, { path, ...rule }])),
   )
-  const textOf = new Map(files.map(({ path, text }) => [path, text.split('\n')]))
   const transitions = transitionsByRule()
   // One deviation may fail several cases.
   const otherwise = [...new Map(files.flatMap(waived).map((each) => [JSON.stringify(each), each])).values()]
-  const placesOf = (id: string, paths: readonly string[]): Place[] =>
-    paths.map((path) => ({ path, line: lineOf(id, textOf.get(path)!) }))
   return {
     format: 'zoospec-spec/1',
-    messages: files.filter(({ path }) => path === 'docs/log-messages.md').flatMap(parseMessages),
-    rules: rules.map(({ id, files: named, clauses, notes, deviations }): IndexedRule => {
+    messages: files.filter(({ path }) => path === 'docs/data/log-messages.md').flatMap(parseMessages),
+    rules: rules.map(({ id, places, clauses, notes, deviations }): IndexedRule => {
       const { path, line, heading, text } = texts.get(id)!
       return {
         id,
@@ -56,9 +47,7 @@ export function indexSpec(
         notes,
         deviations,
         transitions: transitions.get(id) ?? [],
-        places: Object.fromEntries(
-          forms.map((form) => [form, placesOf(id, named[form])]),
-        ) as unknown as IndexedRule['places'],
+        places,
         without: reasons
           .filter(({ rule }) => rule === id)
           .map(({ form, because }) => ({ kind: form, because })),
@@ -75,7 +64,7 @@ export function indexSpec(
 function guideTables(files: readonly SourceFile[]): readonly { path: string; rows: readonly TableRow[] }[] {
   return files
     .filter(({ path }) =>
-      ['docs/concepts.md', 'docs/known-bugs.md', 'docs/deviations.md', 'docs/findings.md'].includes(path),
+      ['docs/concepts.md', 'docs/known-bugs.md', 'docs/client-libraries.md'].includes(path),
     )
     .map(({ path, text }) => ({
       path,
@@ -83,12 +72,6 @@ function guideTables(files: readonly SourceFile[]): readonly { path: string; row
         ({ cells }) => 'term' in cells || 'variant' in cells || /ZOOKEEPER-\d/.test(cells['issue'] ?? ''),
       ),
     }))
-}
-
-/** The first line that names a rule. A range of rules (`TREE-30 to TREE-69`) has no line for each, so its file counts. */
-function lineOf(id: string, lines: readonly string[]): number {
-  const named = new RegExp(`\\b${id}\\b`)
-  return Math.max(1, lines.findIndex((line) => named.test(line)) + 1)
 }
 
 function parseMessages({ path, text }: SourceFile): readonly IndexedMessage[] {

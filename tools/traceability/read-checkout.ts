@@ -1,7 +1,7 @@
 /** Reads the files of a checkout that can name a rule. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import type { SourceFile } from './rule-forms.js'
+import type { SourceFile } from './find-places.js'
 import { decodeText } from '../../src/base/text/decode-text.js'
 
 /** Every hand-written text file of `spec/`, `src/`, `tools/`, `test/` and `docs/`. */

@@ -7,9 +7,16 @@ import { ofClients } from './reasons/clients.js'
 import type { Reason } from './reasons/reason.js'
 import { ofService } from './reasons/service.js'
 import { withoutCase } from './reasons/without-case.js'
+import { withoutTest } from './reasons/without-test.js'
 import type { MissingFormReason } from './rule-forms.js'
 
-const reasons: readonly Reason[] = [...ofService, ...betweenServers, ...ofClients, ...withoutCase]
+const reasons: readonly Reason[] = [
+  ...ofService,
+  ...betweenServers,
+  ...ofClients,
+  ...withoutCase,
+  ...withoutTest,
+]
 
 /** One entry for each rule and form. */
 export function explained(all: readonly Reason[] = reasons): MissingFormReason[] {

@@ -1,15 +1,11 @@
 /**
- * Finds the forms of each rule by its id: the prose that defines it, and the machines, code, tests and scenarios that name it.
+ * Finds the forms of each rule by its id: the prose that defines it, and its machines, code, tests, scenarios and cases.
  * Pure: files in, findings out.
  */
 import { parseRule, type RuleParts } from '../../src/base/rules/rule-clauses.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
-
-/** A file's path, relative to the checkout, and its text. */
-export interface SourceFile {
-  readonly path: string
-  readonly text: string
-}
+import type { Place } from '../../src/base/rules/spec-index.js'
+import { type FileKind, findPlaces, kindOf, ruleId, type SourceFile } from './find-places.js'
 
 /** The forms of a rule apart from its prose. */
 export const forms = ['machine', 'code', 'test', 'scenario', 'case'] as const
@@ -30,8 +26,8 @@ export interface Rule extends RuleParts {
   readonly prose: string
   readonly line: number
   readonly section: Section
-  /** The files that name it, by form, sorted. */
-  readonly files: Readonly<Record<Form, readonly string[]>>
+  /** One place for each file, sorted by path. */
+  readonly places: Readonly<Record<Form, readonly Place[]>>
 }
 
 export interface Traceability {
@@ -61,8 +57,11 @@ const families = [
 /** Subsystems whose rules clients can observe; the others concern messages between servers. */
 const seenOutside: ReadonlySet<string> = new Set(['TREE', 'SESSION', 'WATCHER', 'ACL', 'WIRE', 'SERVICE'])
 
-/** The server's files. Code that compares, simulates, tests or displays doesn't implement rules. */
-const server = /^src\/(base\/(io|platform|sasl|tls)|client|core|server(?!\/(admin|trace)\/))\/.*\.ts$/
+/** The five subsystems. Their rules all bind a server, even the invariants, which no single place of the code implements. */
+const ofServer: ReadonlySet<string> = new Set(['ELECTION', 'BROADCAST', 'SESSION', 'WATCHER', 'ACL'])
+
+/** These scenarios steer several servers step by step, and only the spec's machines play them. */
+const runsOnSpecAlone = /^spec\/(election|ensemble|reconfiguration|restoration)\//
 
 /** Reads the files of a checkout. Ids with an unknown prefix are ignored. */
 export function traceRules(files: readonly SourceFile[]): Traceability {
@@ -83,27 +82,21 @@ export function traceRules(files: readonly SourceFile[]): Traceability {
   }
 
   const known = new Set([...families, ...[...defined.keys()].map(familyOf)])
-  const uses = new Map<string, Map<Form, string[]>>()
+  const uses = new Map<string, { kind: FileKind; place: Place }[]>([...defined.keys()].map((id) => [id, []]))
   const undefinedIds: { id: string; path: string }[] = []
-  for (const { path, text } of sorted) {
-    const form = formOf(path)
-    const ids = new Set(
-      [...text.matchAll(/\b([A-Z]+)-\d+\b/g)]
-        .filter(([, family = '']) => known.has(family))
-        .map(([id]) => id),
-    )
-    // A test's title can name a range of rules: `TREE-30 to TREE-69`.
-    if (form === 'test') for (const id of runsOf(text, defined.keys())) ids.add(id)
-    for (const id of ids) {
-      if (!defined.has(id)) undefinedIds.push({ id, path })
-      if (form === undefined) continue
-      const byForm = uses.get(id) ?? new Map<Form, string[]>()
-      uses.set(id, byForm.set(form, [...(byForm.get(form) ?? []), path]))
-    }
+  for (const file of sorted) {
+    for (const id of new Set(file.text.match(ruleId)))
+      if (known.has(familyOf(id)) && !defined.has(id)) undefinedIds.push({ id, path: file.path })
+    const kind = kindOf(file.path)
+    if (kind !== undefined)
+      for (const [id, place] of findPlaces(file, kind)) uses.get(id)?.push({ kind, place })
   }
 
   const rules = [...defined].map(([id, { parts, line, section, paths }]): Rule => {
-    const named = (form: Form) => uses.get(id)?.get(form) ?? []
+    const named = (wanted: FileKind) =>
+      uses.get(id)!.flatMap(({ kind, place }) => (kind === wanted ? [place] : []))
+    // A rule that nothing implements, such as an invariant of the proof, can only be tested on the spec.
+    const isOfSpecAlone = named('code').length === 0 && !ofServer.has(familyOf(id))
     return {
       id,
       ...parts,
@@ -111,10 +104,10 @@ export function traceRules(files: readonly SourceFile[]): Traceability {
       prose: paths[0] ?? '',
       line,
       section,
-      files: {
+      places: {
         machine: named('machine'),
         code: named('code'),
-        test: named('test'),
+        test: [...named('test'), ...(isOfSpecAlone ? named('specTest') : [])],
         scenario: named('scenario'),
         case: named('case'),
       },
@@ -149,43 +142,18 @@ export function staleReasons(
 
 /**
  * The forms that a rule lacks. Each rule needs a machine, code and a test, and a conformance case if clients can observe it.
- * Scenarios and cases count as tests, because both run on the spec and the server.
+ * A case or a scenario that runs on the server can stand in for the test.
  */
-function lacksOf({ id, files, clauses }: Rule): readonly Form[] {
+function lacksOf({ id, places, clauses }: Rule): readonly Form[] {
   const needsCase = seenOutside.has(familyOf(id)) || clauses.some((clause) => clause.class === 'Essential')
-  return forms.filter((form) => {
-    if (form === 'scenario' || (form === 'case' && !needsCase)) return false
-    return (
-      files[form].length === 0 &&
-      (form !== 'test' || (files.scenario.length === 0 && files.case.length === 0))
-    )
-  })
+  const isPlayed = places.case.length > 0 || places.scenario.some(({ path }) => !runsOnSpecAlone.test(path))
+  const isNeeded = { machine: true, code: true, test: !isPlayed, scenario: false, case: needsCase }
+  return forms.filter((form) => isNeeded[form] && places[form].length === 0)
 }
 
 /** The prefix of an id. */
 export function familyOf(id: string): string {
   return id.slice(0, id.lastIndexOf('-'))
-}
-
-function runsOf(text: string, defined: Iterable<string>): string[] {
-  const all = [...defined]
-  return [...text.matchAll(/\b([A-Z]+)-(\d+) to \1-(\d+)\b/g)].flatMap(([, family, from, to]) =>
-    all.filter((id) => {
-      const number = Number(id.slice(id.lastIndexOf('-') + 1))
-      return familyOf(id) === family && number >= Number(from) && number <= Number(to)
-    }),
-  )
-}
-
-function formOf(path: string): Form | undefined {
-  if (/^spec\/.*\/scenarios\//.test(path)) return 'scenario'
-  if (/^(spec\/.*\/cases|src\/conform\/suite\/(bytes|crashes))\//.test(path)) return 'case'
-  // A variant names the rules that it breaks.
-  if (/^spec\/variants\//.test(path)) return undefined
-  if (/^spec\/.*\.ts$/.test(path)) return 'machine'
-  if (server.test(path)) return 'code'
-  if (/^test\/.*\.test\.ts$/.test(path)) return 'test'
-  return undefined
 }
 
 /** Files in the order in which their subsystems are read. */

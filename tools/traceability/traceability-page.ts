@@ -33,14 +33,16 @@ export function traceabilityPage({ rules }: Traceability, reasons: readonly Miss
       "A note on Apache's deviation concerns the whole rule.",
     formatChecklist(rules),
     '## Traceability',
-    'For each rule, this page counts the files that name its id: machines, models and invariants of the spec, code of the server, tests, scenarios, and the cases of `zoospec conform`. ' +
+    'For each rule, this page counts the files with its machines and invariants, code, tests, scenarios, and cases of `zoospec conform`. ' +
+      'A test counts if its title begins with the rule’s id, or if it is a model test that is measured to take a transition of the rule. ' +
+      'Tests of the tools never count, and tests of the spec count only for rules that bind no implementation. ' +
       'Follow an id to see its files below the rule. A test fails if an id has no rule or two.',
     table(
       ['rules', 'all', ...forms.map((form) => titles[form]), 'incomplete'],
       [...byFamily, ['all', rules] as const].map(([family, some]) => [
         family,
         String(some.length),
-        ...forms.map((form) => String(some.filter(({ files }) => files[form].length > 0).length)),
+        ...forms.map((form) => String(some.filter(({ places }) => places[form].length > 0).length)),
         String(some.filter((rule) => holesOf(rule, reasons).length > 0).length),
       ]),
     ),
@@ -68,7 +70,7 @@ export function traceabilityPage({ rules }: Traceability, reasons: readonly Miss
     '## All rules',
     table(
       ['rule', ...forms.map((form) => titles[form])],
-      rules.map(({ id, files }) => [id, ...forms.map((form) => String(files[form].length))]),
+      rules.map(({ id, places }) => [id, ...forms.map((form) => String(places[form].length))]),
     ),
     '',
   ].join('\n\n')

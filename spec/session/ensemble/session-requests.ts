@@ -277,6 +277,6 @@ export class SessionRequests {
 
   private closed({ session: id, number }: MemberConnection): void {
     const session = this.sessions.get(id)
-    if (session?.connection === number) session.step({ type: 'DISCONNECT' })
+    if (session?.connection === number) session.step({ type: 'DISCONNECT', now: this.now })
   }
 }

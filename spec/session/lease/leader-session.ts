@@ -57,7 +57,12 @@ export class SessionLife {
     private readonly replaced: readonly string[] = [],
   ) {
     const timeout = (this.timeout = halfTicks * halfTick)
-    const settings = { tickTime: 2 * halfTick, minSessionTimeout: timeout, maxSessionTimeout: timeout }
+    // The timeout lies strictly between its limits, so that a change which uses one of them has an effect.
+    const settings = {
+      tickTime: 2 * halfTick,
+      minSessionTimeout: 2 * halfTick,
+      maxSessionTimeout: 2 * timeout,
+    }
     this.first = machine.initial({ id, settings, asked: timeout, connection: 1, now })
   }
 

@@ -186,7 +186,7 @@ export class LeaseStepper {
     this.stepClient('DISCONNECT')
     for (const leader of sids)
       if (sid !== undefined && this.server(leader).session?.connection === sid)
-        this.stepSession(leader, { type: 'DISCONNECT' })
+        this.stepSession(leader, { type: 'DISCONNECT', now })
   }
 
   // A server
@@ -266,7 +266,7 @@ export class LeaseStepper {
   private touch(leader: Sid, { type }: SessionServerEvent, from: Sid): void {
     if (type !== 'HANDSHAKE' && type !== 'REVALIDATE') return this.stepSession(leader, { type: 'TOUCH', now })
     this.stepSession(leader, this.machines.session.handshake(from))
-    if (this.world.connection === null) this.stepSession(leader, { type: 'DISCONNECT' })
+    if (this.world.connection === null) this.stepSession(leader, { type: 'DISCONNECT', now })
   }
 
   /**

@@ -20,8 +20,9 @@ export function findRules({ rules, rows }: SpecIndex, asked: string): RuleMatche
   )
   if (rule !== undefined) return { rows: [], rules: [rule] }
   const about = rowsAbout(rows, word)
-  // A number is an error's: rules mention it by its name.
-  const name = about.length > 0 && /^-?\d+$/.test(word) ? (about[0]!.cells['name'] ?? word) : word
+  // A number is an error's or a known bug's, and rules mention both by their names.
+  const numbered = /^-?\d+$/.test(word) ? about[0]?.cells : undefined
+  const name = bare(numbered?.['name'] ?? numbered?.['variant'] ?? '') || word
   const ids = about.flatMap(
     ({ cells }) =>
       Object.values(cells)

@@ -90,7 +90,7 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
 
 /** A log message. A terminal has no links, so the file of the arrow's full diagram is named. */
 export function formatMessage({ place, heading, text }: IndexedMessage, { width, paint }: Look): string {
-  const lines = markdownLines(text.replace(/\]\((diagrams\/[^#]+)#.*?\)/, '$&, in docs/$1'), width - 2)
+  const lines = markdownLines(text.replace(/\]\(\.\.\/(diagrams\/[^#]+)#.*?\)/, '$&, in docs/$1'), width - 2)
   const body = lines.map((line) => `  ${line}`.trimEnd()).join('\n')
   return `${paint.strong(heading)}  ${paint.faint(at(place))}\n${body}\n`
 }
@@ -138,4 +138,5 @@ function formatTransition({ machine, source, event, turn, guard, target }: Index
   ].join(' ')
 }
 
-const at = ({ path, line }: Place): string => `${path}:${line}`
+const at = ({ path, line, isModelTest }: Place): string =>
+  `${path}:${line}${isModelTest ? ' (model test: takes its transition)' : ''}`

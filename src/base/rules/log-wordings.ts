@@ -1,4 +1,4 @@
-/** The wordings of Apache's log messages, for `explain`, the site's search and the post-mortem. docs/log-messages.md explains each. */
+/** The wordings of Apache's log messages, for `explain`, the site's search and the post-mortem. docs/data/log-messages.md explains each. */
 
 export interface LogWordings {
   /** Fragments that the pinned release, its scripts or Java print, with `…` for a part that varies. The first is the heading on the page. */

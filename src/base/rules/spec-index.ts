@@ -9,6 +9,8 @@ export interface Place {
   /** Relative to the checkout. */
   readonly path: string
   readonly line: number
+  /** Set for a model test that takes a transition of the rule, but isn't about that rule alone. */
+  readonly isModelTest?: true
 }
 
 /** A transition of a spec machine that carries a rule. */

@@ -67,6 +67,8 @@ export class Coverage {
   readonly specRules = new Set<string>()
   /** How often {@link differ} was called. */
   differences = 0
+  /** How often a machine was called in a way that can run a variant's code. */
+  changedCalls = 0
   /** Set by a model that chooses its requests while it runs. */
   describeSent = (): readonly string[] => []
   private readonly counts: MutableCount[] = []
@@ -78,6 +80,11 @@ export class Coverage {
   private exercised: boolean | undefined
   /** While {@link keep} runs a step, its transitions are collected here instead of being counted. */
   private keeping: number[] | undefined
+
+  /** Whether a step has differed from the spec's. */
+  get isDifferent(): boolean {
+    return this.exercised === true
+  }
 
   /** Adds a machine of the model. @param made the variant's version of it */
   add(machine: AnyStateMachine, made: AnyStateMachine): void {

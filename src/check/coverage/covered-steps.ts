@@ -10,6 +10,7 @@ import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
 import { frozen } from '../values/frozen.js'
 import type { Coverage } from './coverage.js'
+import { explainsRefusal } from './false-guards.js'
 import { refuseLostVariables } from './kept-variables.js'
 import {
   failingIn,
@@ -19,7 +20,7 @@ import {
   type PureMachineOf,
   PureSteps,
 } from './pure-steps.js'
-import { transitionsOf } from './transitions-of.js'
+import { changedSteps, transitionsOf } from './transitions-of.js'
 import { XstateSample } from './xstate-sample.js'
 
 type CoveredMachine<Machine extends AnyStateMachine> = Omit<PureMachineOf<Machine>, 'initial'> & {
@@ -94,7 +95,7 @@ function covered<Machine extends AnyStateMachine>(
   return { ...compiled, initial: (input) => compiled.initial(firstContext(made, input), input) }
 }
 
-/** Wraps `made`, the variant's version of `machine`: tests its steps for purity, and reports those that differ. */
+/** Wraps `made`, the variant's version of `machine`: tests the steps that can run changed code for purity, and reports those that differ. */
 function comparedWithSpec<Machine extends AnyStateMachine>(
   machine: Machine,
   made: Machine,
@@ -108,13 +109,25 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
   const record = (transition: Transition) => void transitions.push(transition)
   const [variant, spec] = [compilePure(made, record), compilePure(machine, record)]
   const hasWildcard = transitionsOf(made).some(({ event }) => event === '*')
+  const runsChange = changedSteps(machine, made)
+  /** An assignment shows in the context, and no model knows the name of an action that the variant has added. */
+  const isEffect = (name: string): boolean => {
+    const action: unknown = machine.implementations.actions[name]
+    return action !== undefined && !('assignment' in (action as object))
+  }
   const specStates = new Set(spec.values)
   /** The spec's outcome; null where its machine lacks the state or variables that the variant added. */
   const bySpec = <Result>(value: string, step: () => Result): Result | null =>
     specStates.has(value) ? orNull(step) : null
+  function protect(context: unknown, event: unknown): void {
+    coverage.changedCalls++
+    frozen(context)
+    frozen(event)
+  }
   return {
     ...compiled,
     initial(input) {
+      coverage.changedCalls++
       const start = () =>
         failingIn(machine.id, 'its first state', { type: 'the start' }, () =>
           compiled.initial(frozen(firstContext(made, frozen(input))), input),
@@ -132,24 +145,27 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
       return first
     },
     step(value, context, event) {
-      const outcome = failingIn(machine.id, value, event, () =>
-        compiled.step(value, frozen(context), frozen(event)),
-      )
-      const taken = pure.checkStep({ value, context, event, outcome })
+      const isChanged = runsChange(value, event)
+      if (isChanged) protect(context, event)
+      const outcome = failingIn(machine.id, value, event, () => compiled.step(value, context, event))
+      if (explainsRefusal()) return outcome
+      const taken = isChanged ? pure.checkStep({ value, context, event, outcome }) : []
       if (sample.isDue(taken)) sample.compareStep({ value, context }, event, outcome)
       if (outcome !== null) refuseLostVariables(machine.id, context, outcome.context)
+      if (!isChanged) return outcome
       transitions.length = 0
       const expected = bySpec(value, () => spec.step(value, context, event))
-      if (isSameOutcome(outcome, expected)) return outcome
+      if (isSameOutcome(outcome, expected, isEffect)) return outcome
       // If the variant ignores the event, the spec's transition is the one that differs.
       coverage.differ(outcome === null ? transitions : taken, transitions)
       coverage.added.compare(machine.id, outcome?.context, expected?.context ?? context)
       return outcome
     },
     can(value, context, event) {
-      const can = failingIn(machine.id, value, event, () =>
-        compiled.can(value, frozen(context), frozen(event)),
-      )
+      const isChanged = runsChange(value, event)
+      if (isChanged) protect(context, event)
+      const can = failingIn(machine.id, value, event, () => compiled.can(value, context, event))
+      if (!isChanged) return can
       pure.checkGuards(value, context, event, can)
       // A model never takes a step that `can` denies, so only this compares it.
       if (!can && sample.isDue())

@@ -2,14 +2,13 @@
 import { isSameValue } from '../../core/machine/same-value.js'
 import { MachineFailure } from './pure-steps.js'
 
-/** The variables that the model stores, by machine id. `known` means all of the spec's. Other machines aren't checked. */
-const kept: Readonly<Record<string, readonly string[] | 'known'>> = {
+/** The variables that the model stores, by machine id. Other machines aren't checked. */
+const kept: Readonly<Record<string, readonly string[]>> = {
   session: ['timeOut', 'expiresAt', 'connection'],
   restoration: [],
   watcher: [],
   watches: [],
   watchLife: ['kind'],
-  service: 'known',
 }
 
 /** Throws a {@link MachineFailure} if the model would lose a difference between two contexts. */
@@ -17,13 +16,10 @@ export function refuseLostVariables(machine: string, before: object, after: obje
   const names = kept[machine]
   if (names === undefined) return
   const isLost = (name: string): boolean =>
-    names === 'known'
-      ? !(name in before)
-      : !names.includes(name) && !isSameValue(before[name as never], after[name as never])
+    !names.includes(name) && !isSameValue(before[name as never], after[name as never])
   const lost = Object.keys(after).filter(isLost)
   if (lost.length > 0)
     throw new MachineFailure(
-      `machine ${machine}: its model can't keep the variable ${lost.join(', ')}; ` +
-        (names === 'known' ? "use the spec's variables" : 'add states instead'),
+      `machine ${machine}: its model can't keep the variable ${lost.join(', ')}; add states instead`,
     )
 }

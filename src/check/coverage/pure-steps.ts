@@ -3,6 +3,7 @@ import type { AnyStateMachine, ContextFrom, EventFrom } from 'xstate'
 import { compilePure, type PureMachine, type PureStep } from '../../core/machine/compile-pure.js'
 import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
+import { withoutOutsideReads } from '../values/outside-reads.js'
 
 /** A guard or an action of a variant that throws, changes its arguments, or is not a function of them. */
 export class MachineFailure extends Error {
@@ -11,6 +12,9 @@ export class MachineFailure extends Error {
 
 export const impure =
   'the same step had two different outcomes; a guard or an action may depend only on its arguments'
+
+const readsOutside = (source: string): Error =>
+  new Error(`it calls ${source}, but a guard or an action may depend only on its arguments`)
 
 export type PureMachineOf<Machine extends AnyStateMachine> = PureMachine<
   ContextFrom<Machine>,
@@ -72,11 +76,16 @@ export class PureSteps<Machine extends AnyStateMachine> {
   }
 }
 
-/** Also compares the names of the actions: models send and record by them. */
-export const isSameOutcome = (a: PureStep<unknown> | null, b: PureStep<unknown> | null): boolean =>
+/** Also compares the names of the actions that are effects: models send and record by them. */
+export const isSameOutcome = (
+  a: PureStep<unknown> | null,
+  b: PureStep<unknown> | null,
+  isEffect: (action: string) => boolean = () => true,
+): boolean =>
   a?.value === b?.value &&
   isSameValue(a?.context, b?.context) &&
-  isSameValue(a?.transition.actions, b?.transition.actions)
+  (isSameValue(a?.transition.actions, b?.transition.actions) ||
+    isSameValue(a?.transition.actions.filter(isEffect), b?.transition.actions.filter(isEffect)))
 
 /** Runs a step of a variant's machine. Throws a {@link MachineFailure} that names the step. */
 export function failingIn<Result>(
@@ -86,7 +95,7 @@ export function failingIn<Result>(
   step: () => Result,
 ): Result {
   try {
-    return step()
+    return withoutOutsideReads(step, readsOutside)
   } catch (error) {
     const { name, message } = error instanceof Error ? error : new Error(String(error))
     const found = /read only|not extensible|Cannot delete property/.test(message)

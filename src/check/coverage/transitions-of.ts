@@ -77,6 +77,30 @@ export function isOriginal(
   return !onEvent.filter(isAlike).some(({ guard }) => guard === own.guard || !keptGuards.includes(guard))
 }
 
+/** The transitions that only one of two versions of a machine has. */
+export function transitionsApart(one: AnyStateMachine, other: AnyStateMachine): readonly DefinedTransition[] {
+  if (one === other) return []
+  const [before, after] = [transitionsOf(one), transitionsOf(other)]
+  const isIn = (list: readonly DefinedTransition[], each: DefinedTransition): boolean =>
+    list.some((other) => placeOf(other) === placeOf(each) && doTheSame(other, each))
+  return [...before.filter((each) => !isIn(after, each)), ...after.filter((each) => !isIn(before, each))]
+}
+
+/** Tells whether an event in a leaf state can run anything that two versions of a machine don't share. */
+export function changedSteps(
+  one: AnyStateMachine,
+  other: AnyStateMachine,
+): (state: string, event: { readonly type: string }) => boolean {
+  const apart = transitionsApart(one, other)
+  // Entry and exit actions, `always` transitions and wildcards can run for any event.
+  if (!isSameValue(statesOf(one), statesOf(other)) || apart.some(({ event }) => /^$|\*/.test(event)))
+    return () => true
+  return (state, { type }) =>
+    apart.some(
+      ({ source, event }) => event === type && (source === '' || `${state}.`.startsWith(`${source}.`)),
+    )
+}
+
 /** All that a machine does besides its transitions: two machines with the same of these start and enter states alike. */
 export function statesOf(machine: AnyStateMachine): readonly unknown[] {
   const ofState = (node: AnyStateNode): unknown[] => [

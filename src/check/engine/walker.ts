@@ -21,6 +21,9 @@ import { goalViolation } from './goal-reachability.js'
 import type { Move, Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
 
+/** The default length of a walk. */
+export const usualDepth = 200
+
 /** A swarm walk draws one of these weights for each kind of step, so it avoids a quarter of the kinds. */
 const swarmWeights = [0, 1, 1, 4] as const
 

@@ -22,14 +22,14 @@ export function besideSpec(engine: Engine): Engine {
         max = next
       }
     },
-    async *walkEach(requests, options) {
-      for await (const walks of engine.walkEach(requests, options)) {
-        const inSpec = await violationsOfSpec(
-          engine,
-          walks.met.map(({ counterexample }) => counterexample),
-        )
-        yield { ...walks, met: walks.met.filter(({ counterexample }) => !inSpec.includes(counterexample)) }
-      }
+    async runJob(job, signal) {
+      const done = await engine.runJob(job, signal)
+      if (done === undefined || !('met' in done)) return done
+      const inSpec = await violationsOfSpec(
+        engine,
+        done.met.map(({ counterexample }) => counterexample),
+      )
+      return { ...done, met: done.met.filter(({ counterexample }) => !inSpec.includes(counterexample)) }
     },
   }
 }

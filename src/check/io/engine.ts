@@ -15,8 +15,9 @@ import { check } from './explore-space.js'
 import { checkMutant } from './check-mutant.js'
 import { sourceOf, spaceOf } from './requested-space.js'
 import { memoryTaken } from './memory.js'
-import { type ThreadWalks, usualDepth, walk } from './walk-space.js'
-import { type BoundedWalkOptions, boundedWalks } from './bounded-walks.js'
+import { walk } from './walk-space.js'
+import { usualDepth } from '../engine/walker.js'
+import { runJob } from './worker-pool.js'
 import { importFile } from './source-file.js'
 
 export interface CheckOptions {
@@ -47,6 +48,9 @@ export interface CheckOptions {
   readonly memoryLimit?: number | undefined
 }
 
+/** With several workers, the states explored before a limit would vary from run to run. */
+export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxViolations: 1 }
+
 export interface Engine {
   readonly models: readonly ModelOption[]
   /** The bounds of a model that is named by a file; undefined if only the file knows them. */
@@ -58,8 +62,8 @@ export interface Engine {
     onProgress: (progress: Progress) => void,
     signal: AbortSignal,
   ): Promise<CheckResult>
-  /** Random walks at each bounds of a list, as the search of larger bounds takes them. */
-  walkEach(requests: readonly ModelRequest[], options: BoundedWalkOptions): AsyncIterable<ThreadWalks>
+  /** Takes walks, or a sweep, on one thread. */
+  readonly runJob: typeof runJob
   /** The model of a request, to be replayed. */
   replayable(request: ModelRequest): Promise<ModelWalk>
   /** The machines that `mutate` uses by default. */
@@ -86,7 +90,7 @@ export const engine: Engine = {
     return { ...result, replaced: space.plain.replaced ?? [] }
   },
   optionsOfFile,
-  walkEach: boundedWalks,
+  runJob,
   async replayable(request) {
     return new ModelWalk((await spaceOf(request)).plain)
   },
@@ -143,11 +147,11 @@ async function walks(
     maxViolations,
     signal,
     progress: ({ generated, ratePerSecond }) =>
-      onProgress({ ...unknown, memoryBytes: memoryTaken(), generated, ratePerSecond }),
+      onProgress({ ...unknownCounts, memoryBytes: memoryTaken(), generated, ratePerSecond }),
   })
   onWalked?.(request.model, result.walked)
   return {
-    ...unknown,
+    ...unknownCounts,
     memoryBytes: memoryTaken(),
     verdict: result.verdict,
     generated: result.generated,
@@ -168,7 +172,7 @@ async function walks(
 }
 
 /** Placeholders for the statistics that need a set of visited states, which random walks lack. */
-const unknown = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }
+export const unknownCounts = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }
 
 /** Implements {@link Engine.optionsOfFile}. Throws an {@link InputError} for an invalid file. */
 async function optionsOfFile(model: string): Promise<ModelOption | undefined> {

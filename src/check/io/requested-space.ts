@@ -1,4 +1,5 @@
 /** Builds the state space for a `ModelRequest`: looks up the model, validates the bounds, and loads the user's variant, if any. */
+import { overKnownBugs } from '../../../spec/variants/apache.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
@@ -6,10 +7,10 @@ import { didYouMean, InputError } from '../model/input-error.js'
 import { loadModel, loadProcedure } from './model-file.js'
 import { spaceOfModel } from '../systems/recipes/recipe-space.js'
 import type { Space, SpaceSource } from '../model/space.js'
-import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import { keyOfBounds, withoutBudgets } from '../larger-bounds/raise-bounds.js'
 import type { ModelOption } from '../model/model-options.js'
 import { NetworkSpace } from '../spaces/network-space.js'
-import { restartRecording } from './recorded-blocks.js'
+import { recordBuilding, restartRecording } from './recorded-blocks.js'
 import { loadVariant } from './variant-file.js'
 import { forGoal } from '../systems/variant-checks.js'
 import { systemNamed } from '../systems/systems-table.js'
@@ -26,14 +27,22 @@ export async function spaceOf(argument: unknown): Promise<Space> {
   }
   const system = systemNamed(request.model)
   if (system === undefined) throw new InputError(`there is no model ${request.model}`)
-  const known = [...Object.keys(system.bounds), ...(system.mixes ? ['upgrade'] : [])]
+  const known = [
+    ...Object.keys(system.bounds),
+    ...(system.mixes ? ['upgrade', 'partial'] : []),
+    ...(system.undoesRepairs ? ['without'] : []),
+  ]
   const { goal, ...bounds } = request.bounds
   const odd = Object.keys(bounds).find((name) => !known.includes(name))
   if (odd !== undefined)
     throw new InputError(
       `the model ${system.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
     )
-  const variant = await loadRequestedVariant(request)
+  if (bounds['upgrade']) recordBuilding()
+  const variant = overKnownBugs(
+    await loadRequestedVariant(request),
+    String(bounds['without'] ?? '').split(','),
+  )
   if (variant?.quorums !== undefined && system.onlyMajorities)
     throw new InputError(
       `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
@@ -59,8 +68,7 @@ function findFamily({ name, bounds: options }: ModelOption, request: ModelReques
   const { upgrade, messages, lagging } = request.bounds
   if (upgrade || lagging || messages === false || request.replaces) return undefined
   if (!Object.values(options).some(({ isBudget }) => isBudget)) return undefined
-  const shape = Object.entries(request.bounds).filter(([bound]) => !options[bound]?.isBudget)
-  return `${name} ${request.variant} ${keyOfBounds(Object.fromEntries(shape))}`
+  return `${name} ${request.variant} ${keyOfBounds(withoutBudgets(request.bounds, { bounds: options }))}`
 }
 
 /** The source from which other threads make the space. */

@@ -6,7 +6,7 @@ import type { Space } from '../model/space.js'
 import { NetworkSpace } from '../spaces/network-space.js'
 
 /** The limit for all kept tables together. It amounts to a few hundred megabytes. */
-const maxMemoSize = 250_000
+const maxMemoSize = 100_000
 
 export class ReusedSpaces {
   /** By family, the least recently used first. */

@@ -3,16 +3,27 @@
  * doesn't allow. A bug departs at once, but needs further faults to lose a write, so this search finds it at a smaller depth.
  */
 import { amount } from '../../base/text/format-numbers.js'
-import type { CheckResult, Progress } from '../engine/check-result.js'
-import { cornersAround } from '../larger-bounds/corners.js'
-import { listFailovers } from '../larger-bounds/leads.js'
+import type { Progress } from '../engine/check-result.js'
+import { cornersAround, moved, planOf } from '../larger-bounds/model-plans.js'
+import { ModelSearch } from '../larger-bounds/model-search.js'
+import {
+  type CompleteRun,
+  fewWalks,
+  firstStates,
+  isBroken,
+  maxServers,
+  type Probe,
+  scaledWalks,
+  serversIn,
+  type Subject,
+} from '../larger-bounds/probe.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { formatStates, refinementRule, refinements, type ProofComparison } from '../proof/within-proof.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { CheckOptions, Engine } from './engine.js'
-import { fewWalks, maxServers, oneThread, Prober } from './prober.js'
-import type { CompleteRun } from './search-larger-bounds.js'
-import { searchBeyond } from './variant-search.js'
+import { type Pool, probeAll } from './run-probes.js'
+import { Search } from './search-models.js'
+import { flagsToRepeat, shrinkViolation } from './smallest-bounds.js'
 
 export interface DepartureSearch {
   /** Whether to explore without the small state limit, and to search the corners with more than random walks. */
@@ -21,10 +32,12 @@ export interface DepartureSearch {
   readonly hasCorners: boolean
   readonly options: CheckOptions
   readonly signal: AbortSignal
-  onProgress(progress: Progress): void
+  readonly onProgress: (progress: Progress) => void
   /** Called with the part of the comparison that runs now. */
-  onProbe(doing: string): void
+  readonly onProbe: (doing: string) => void
 }
+
+type Run = Omit<CompleteRun, 'result'>
 
 /** Unless the search is thorough, it adds only seconds to a check of any size. */
 const maxStates = 150_000
@@ -37,91 +50,87 @@ const refined = (request: ModelRequest): ModelRequest => ({
 
 /** Compares small bounds that include a failover, where most unsafe changes leave the proof. Returns a departure, if it finds one. */
 export async function findDepartureInFailover(
-  on: Engine,
-  { request, model }: Omit<CompleteRun, 'result'>,
-  signal: AbortSignal,
+  { request, model }: Run,
+  pool: Pool,
 ): Promise<ProofComparison | undefined> {
-  const prober = new Prober(on, refined(request), model, signal)
-  for (const bounds of listFailovers(request.bounds, model)) {
+  const subject = { request: refined(request), model }
+  const probes = (planOf(model).failovers ?? [])
+    .map((bounds) => firstStates(moved(request.bounds, bounds, model), maxFailoverStates))
     // Quorums may fix a larger number of servers, whose failovers are no longer small.
-    if (Number(bounds['servers']) >= maxServers) continue
-    const probe = await prober.explore(bounds, { states: maxFailoverStates })
-    if (probe.broken?.violation.rule === refinementRule)
-      return departed(probe.broken, ` with ${prober.flagsFor(probe)}`.replace(/^ with $/, ''))
-  }
-  return undefined
+    .filter(({ bounds }) => serversIn(bounds) < maxServers)
+  const found = (await probeAll(subject, probes, pool)).find(isBroken)
+  return found?.broken?.violation.rule === refinementRule
+    ? departed(found.broken, flagsToRepeat(subject, found))
+    : undefined
 }
 
 /** @param run a run of `ensemble` or `reconfiguration` without a violation */
 export async function searchDeparture(
   on: Engine,
-  { request, model }: Omit<CompleteRun, 'result'>,
+  { request, model }: Run,
   search: DepartureSearch,
 ): Promise<ProofComparison> {
-  const { isThorough, hasCorners, options, signal } = search
-  const own = refined(request)
-  const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: maxStates }
-  search.onProbe('within its bounds')
-  const result = await on.runCheck(own, limits, (progress) => search.onProgress(progress), signal)
+  const own = { request: refined(request), model }
+  const pool = { on, workers: search.options.workers, signal: search.signal }
+  search.onProbe(search.hasCorners ? 'within its bounds and in the corners' : 'within its bounds')
+  const found = await (search.isThorough ? searchAll(own, pool, search) : sample(own, pool, search))
+  return search.signal.aborted && found.verdict === 'within'
+    ? { verdict: 'open', says: 'the comparison was interrupted' }
+    : found
+}
+
+async function sample(
+  subject: Subject,
+  pool: Pool,
+  { hasCorners }: DepartureSearch,
+): Promise<ProofComparison> {
+  const { request, model } = subject
+  const corners = hasCorners ? cornersAround(request.bounds, model) : []
+  const walks = corners.map(({ bounds }): Probe => ({
+    method: 'walks',
+    bounds,
+    walks: scaledWalks(bounds, fewWalks),
+  }))
+  const outcomes = await probeAll(subject, [firstStates(request.bounds, maxStates), ...walks], pool)
+  const [own, ...walked] = outcomes
+  const found = outcomes.find(isBroken)
+  if (found !== undefined) {
+    const smallest = found === own ? found : await shrinkViolation(subject, found, pool)
+    return departed(smallest.broken!, flagsToRepeat(subject, smallest))
+  }
+  const states = formatStates(own?.states ?? 0, own?.complete ?? false)
+  const total = amount(walked.reduce((sum, each) => sum + each.walks, 0))
+  const beyond = hasCorners
+    ? `, and in ${total} random walks in ${walked.length} corners; --proof explores more`
+    : ''
+  return { verdict: 'within', says: `in ${states}${beyond}` }
+}
+
+async function searchAll(run: Run, pool: Pool, search: DepartureSearch): Promise<ProofComparison> {
+  const { options, signal, onProgress, onProbe } = search
+  const result = await pool.on.runCheck(run.request, { ...options, maxViolations: 1 }, onProgress, signal)
   if (result.violations[0] !== undefined) return departed(result.violations[0], '')
   const states = formatStates(result.distinct, result.exhausted)
-  if (isCutShort(result, search)) return { verdict: 'open', says: `only ${states} were explored` }
-  if (!hasCorners) return { verdict: 'within', says: `in ${states}` }
-
-  search.onProbe('in the corners')
-  const beyond = isThorough
-    ? await inCorners(on, { request: own, model, result: { ...result, verdict: 'holds' } }, search)
-    : await byWalks(
-        new Prober(on, own, model, signal),
-        cornersAround(own.bounds, model).map(({ bounds }) => bounds),
-      )
-  // A string describes a search that found nothing. Anything else is a final result.
-  if (typeof beyond !== 'string') return beyond
-  return signal.aborted
-    ? { verdict: 'open', says: 'the search of corners was interrupted' }
-    : { verdict: 'within', says: `in ${states}, and ${beyond}` }
-}
-
-const isCutShort = ({ exhausted, stopped }: CheckResult, { isThorough, signal }: DepartureSearch): boolean =>
-  !exhausted && (isThorough || signal.aborted || stopped !== null)
-
-async function inCorners(
-  on: Engine,
-  run: CompleteRun,
-  search: DepartureSearch,
-): Promise<ProofComparison | string> {
-  const { options, signal } = search
-  const onProbe = (doing: string, share?: number) =>
-    search.onProbe(share === undefined ? doing : `${Math.floor(100 * share)} % done, ${doing}`)
-  const { ahead } = await searchBeyond(on, run, {
-    workers: options.workers,
-    signal,
-    isThorough: true,
-    onProbe,
-  })
-  const { broken, repeat, corners } = ahead
-  if (broken !== null) return departed(broken, ` with ${repeat}`)
-  return `in ${corners.length} corners, ${corners.filter(({ complete }) => complete).length} of them explored completely`
-}
-
-async function byWalks(
-  prober: Prober,
-  corners: Parameters<Prober['walk']>[0],
-): Promise<ProofComparison | string> {
-  const probes = await prober.walk(corners, fewWalks)
-  const found = probes.find(({ broken }) => broken !== null)
-  if (found === undefined)
-    return `in ${amount(probes.reduce((sum, { walks }) => sum + walks, 0))} random walks in ${probes.length} corners; --proof explores more`
-  const smallest = await prober.fewestFlags(found)
-  return departed(smallest.broken!, ` with ${prober.flagsFor(smallest)}`)
+  if (!result.exhausted) return { verdict: 'open', says: `only ${states} were explored` }
+  if (!search.hasCorners) return { verdict: 'within', says: `in ${states}` }
+  const model = new ModelSearch({ ...run, result: { ...result, verdict: 'holds' } }, { isThorough: true })
+  const searched = await new Search([model], { ...pool, say: (_, doing) => onProbe(doing) }).run()
+  const { broken, repeat = '', corners } = (await searched.finish()).get(model)!.ahead
+  if (broken !== null) return departed(broken, repeat)
+  const complete = corners.filter((each) => each.complete).length
+  return {
+    verdict: 'within',
+    says: `in ${states}, and in ${corners.length} corners, ${complete} of them explored completely`,
+  }
 }
 
 /** Classifies a counterexample. An unhandled packet or an exception is no departure, and leaves the verdict open. */
-function departed(departure: Counterexample, where: string): ProofComparison {
+function departed(departure: Counterexample, flags: string): ProofComparison {
   const { steps, violation } = departure
+  const step = `in step ${steps.length}${flags && ` with ${flags}`}: ${violation.found}`
   return violation.rule === refinementRule
-    ? { verdict: 'leaves', says: `in step ${steps.length}${where}: ${violation.found}`, departure }
-    : { verdict: 'open', says: `the search ends in step ${steps.length}${where}: ${violation.found}` }
+    ? { verdict: 'leaves', says: step, departure }
+    : { verdict: 'open', says: `the search ends ${step}` }
 }
 
 /** Follows the path of a violation, which costs no search. */

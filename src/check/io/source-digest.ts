@@ -74,7 +74,7 @@ export function digestOfFolders(folders: readonly string[]): string {
 }
 
 /** `./neighbour.js` may be written `neighbour.ts`, as TypeScript has it. */
-function sourceOf(path: string): string {
+export function sourceOf(path: string): string {
   const source = path.replace(/js$/, 'ts')
   return !existsSync(path) && existsSync(source) ? source : path
 }

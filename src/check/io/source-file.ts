@@ -7,6 +7,7 @@ import { didYouMean, InputError } from '../model/input-error.js'
 import { recordingQuery } from './recorded-blocks.js'
 import { hooksAtOnce } from './source-hooks.js'
 import { SourceError, stripTypes } from './strip-types.js'
+import { watchGlobals } from './watch-globals.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
@@ -31,6 +32,7 @@ export async function importFile(
   }
   if (!registered) {
     registerHooks()
+    watchGlobals()
     registered = true
   }
   try {

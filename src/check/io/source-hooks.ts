@@ -55,16 +55,18 @@ export const hooksAtOnce = {
   },
 }
 
+/** Whether an import names another file of the same author, and neither a package nor a file of this one. */
+export const isAuthorsFile = (specifier: string, url: string): boolean =>
+  /^(\.{0,2}\/|file:).*\.m?[jt]s$/.test(specifier) &&
+  !['spec/', 'src/', 'dist/'].some((directory) => url.startsWith(root + directory))
+
 /** A file that records its blocks imports recording copies of its author's other files, but never of this package's. */
 function withRecording(
   resolved: ResolveFnOutput,
   specifier: string,
   { parentURL }: Context,
 ): ResolveFnOutput {
-  const isAuthors =
-    /^\.{1,2}\/.*\.m?[jt]s$/.test(specifier) &&
-    !['spec/', 'src/', 'dist/'].some((directory) => resolved.url.startsWith(root + directory))
-  return isAuthors && parentURL?.endsWith(recordingQuery)
+  return isAuthorsFile(specifier, resolved.url) && parentURL?.endsWith(recordingQuery)
     ? { ...resolved, url: resolved.url + recordingQuery }
     : resolved
 }
@@ -80,10 +82,7 @@ function withMarkedBlocks(url: string, loaded: LoadFnOutput): LoadFnOutput {
     }
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
-    // Node can know syntax that the parser doesn't, and the check itself is still valid.
-    process.emitWarning(
-      `${path}: ${error.message}, so the advice can't list the lines of this file that never ran`,
-    )
+    // Node can know syntax that the parser doesn't. The file then records nothing, and `own-code.ts` reports that.
     return loaded
   }
 }

@@ -1,7 +1,7 @@
 /** The random simulation of `zoospec check --walk`: runs seeded random walks on one or more threads, and shrinks their counterexamples. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { rateMeter } from './memory.js'
-import { startThread } from './worker-pool.js'
+import { startThread } from './start-thread.js'
 import { keyOf } from '../model/findings.js'
 import { makeSpace } from './make-space.js'
 import { counterexampleAlong } from '../engine/explain-findings.js'
@@ -25,9 +25,6 @@ import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
 import { GuidedWalker } from '../engine/guided-walker.js'
 import { RareSteps } from '../engine/rare-steps.js'
 import { Walker } from '../engine/walker.js'
-
-/** The default length of a walk. */
-export const usualDepth = 200
 
 /** Defaults are in parentheses. */
 interface WalkOptions {
@@ -109,10 +106,7 @@ export interface WalkStart {
   readonly shared: SharedCounters
 }
 
-type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
-
-/** The next job for a thread that is reused for several models. */
-export type WalkRequest = Pick<WalkStart, 'source' | 'options'>
+export type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 
 /**
  * Runs walks until all are done, `maxViolations` are found, or the signal aborts. An exception in the model is a violation. A

@@ -1,10 +1,19 @@
 /** RPC proxies for the model checker's workers: one asynchronous interface, whether a worker runs in this thread or in its own. */
-import { Worker } from 'node:worker_threads'
-import { getHeapStatistics } from 'node:v8'
 import type { ExplorerOptions, Report } from '../engine/explorer.js'
-import { distinctStates, type SharedCounters, total } from '../engine/shared-counters.js'
+import {
+  distinctStates,
+  generatedStates,
+  makeSharedCounters,
+  type SharedCounters,
+  stopAll,
+  total,
+} from '../engine/shared-counters.js'
+import { isOutOfMemory } from '../model/findings.js'
+import { InputError } from '../model/input-error.js'
 import type { SpaceSource } from '../model/space.js'
 import { ExplorerWorker, type PoolWorker } from '../engine/worker.js'
+import { startThread } from './start-thread.js'
+import type { Job, JobResult } from './thread-job.js'
 
 /** What a thread of the pool begins a run with. */
 export interface PoolWorkerStart {
@@ -17,8 +26,9 @@ export interface PoolWorkerStart {
 
 /** A call of a worker's method in another thread. */
 export type WorkerCall = { readonly method: keyof ExplorerWorker; readonly args: readonly unknown[] }
-/** A message to an exploring thread: a call, the start of a run, or its end (null). */
-export type ThreadMessage = WorkerCall | { readonly begin: PoolWorkerStart | null }
+type Request = WorkerCall | { readonly job: Job; readonly shared: SharedCounters }
+/** A message to a thread: a request, the start of an exploration, or its end (null). */
+export type ThreadMessage = Request | { readonly begin: PoolWorkerStart | null }
 export type CallResult = { readonly value: unknown } | { readonly error: PlainError }
 type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
 
@@ -61,37 +71,65 @@ export function localWorker(worker: ExplorerWorker): PoolWorker {
 
 /** Idle threads, kept for the next runs. Loading the checker in a new one takes longer than most short runs. */
 const spares: ExplorerThread[] = []
-/** A variant's search has two runs at once. */
-const maxSpares = 2
 /** A larger run may leave much memory behind, so its thread isn't reused. */
 const maxStatesToReuse = 200_000
 
 /** A worker in a thread of its own. */
 export function threadWorker(start: PoolWorkerStart): PoolWorker {
-  const spare = spares.pop()
-  const thread = spare?.isIdle === true ? spare : new ExplorerThread()
+  const thread = takeThread()
   thread.begin(start)
   let isEnded = false
   const ask = (call: WorkerCall) => (isEnded ? Promise.reject(endedError()) : thread.ask(call))
   return poolWorker(ask, async () => {
     if (isEnded) return
     isEnded = true
-    const isLarge = total(start.shared, distinctStates) > maxStatesToReuse
-    if (spares.length >= maxSpares || !thread.isIdle || isLarge) return thread.end()
-    thread.rest()
-    spares.push(thread)
+    return release(thread, total(start.shared, distinctStates) <= maxStatesToReuse)
   })
 }
 
-/** Starts a thread that may take as much heap as this one, unless it is told how many megabytes. */
-export function startThread(
-  workerData: unknown,
-  maxOldGenerationSizeMb = Math.floor(getHeapStatistics().heap_size_limit / 2 ** 20),
-): Worker {
-  return new Worker(new URL('./worker-thread.js', import.meta.url), {
-    workerData,
-    resourceLimits: { maxOldGenerationSizeMb },
-  })
+/** Only a model's function that never returns keeps a job from making progress for so many seconds. */
+const maxStalledSeconds = 300
+
+/** Runs a job in a thread. The result is undefined if its memory runs out, or if a function never returns. */
+export async function runJob<Of extends Job>(
+  job: Of,
+  signal: AbortSignal,
+): Promise<JobResult<Of> | undefined> {
+  const thread = takeThread()
+  const shared = makeSharedCounters(1)
+  const stop = () => stopAll(shared)
+  if (signal.aborted) stop()
+  signal.addEventListener('abort', stop)
+  let [progress, stalled, isGivenUp] = [0, 0, false]
+  const watch = setInterval(() => {
+    const now = total(shared, generatedStates)
+    stalled = now === progress ? stalled + 1 : 0
+    progress = now
+    isGivenUp = stalled > (signal.aborted ? 1 : maxStalledSeconds)
+    if (isGivenUp) void thread.end()
+  }, 1000)
+  try {
+    return (await thread.ask({ job, shared })) as JobResult<Of>
+  } catch (error) {
+    if (!isGivenUp && !isOutOfMemory(error)) throw error
+    return undefined
+  } finally {
+    clearInterval(watch)
+    signal.removeEventListener('abort', stop)
+    await release(thread, true)
+  }
+}
+
+/** The thread that was released last, since it probably has the memo tables that the next run needs. */
+function takeThread(): ExplorerThread {
+  const spare = spares.pop()
+  return spare?.isIdle === true ? spare.wake() : new ExplorerThread()
+}
+
+async function release(thread: ExplorerThread, isReusable: boolean): Promise<void> {
+  if (!isReusable || !thread.isIdle) return thread.end()
+  thread.rest()
+  spares.push(thread)
 }
 
 interface PendingCall {
@@ -129,12 +167,16 @@ class ExplorerThread {
     return this.dead === null && !this.isSpent && this.waiting.length === 0
   }
 
-  begin(start: PoolWorkerStart): void {
+  wake(): this {
     this.thread.ref()
+    return this
+  }
+
+  begin(start: PoolWorkerStart): void {
     this.thread.postMessage({ begin: start } satisfies ThreadMessage)
   }
 
-  ask(call: WorkerCall): Promise<unknown> {
+  ask(call: Request): Promise<unknown> {
     if (this.dead !== null) return Promise.reject(this.dead)
     return new Promise((resolve, reject) => {
       this.waiting.push({ resolve, reject })
@@ -159,7 +201,7 @@ class ExplorerThread {
 }
 
 function errorOf({ name, message, stack }: PlainError): Error {
-  const error = name === 'RangeError' ? new RangeError(message) : new Error(message)
+  const error = new ({ RangeError, InputError }[name] ?? Error)(message)
   error.stack = stack
   return error
 }

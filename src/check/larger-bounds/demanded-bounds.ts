@@ -2,7 +2,7 @@
 import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
-import { corners } from './corners.js'
+import { planOf } from './model-plans.js'
 import { type Bounds, boundsAbove, leftOut, type RaisedBounds } from './raise-bounds.js'
 
 type Model = Pick<ModelOption, 'bounds'>
@@ -81,7 +81,7 @@ export function featuresToAdd(
   model: Pick<ModelOption, 'name' | 'bounds'>,
 ): readonly Bounds[] {
   const off = leftOut(bounds, model).filter((name) =>
-    corners[model.name]?.some((corner) => !(name in corner.bounds)),
+    planOf(model).corners?.some((corner) => !(name in corner.bounds)),
   )
   return boundsAbove(bounds, model).flatMap((larger) => (off.includes(larger.raised) ? [larger.bounds] : []))
 }
@@ -96,6 +96,6 @@ function allRaised(bounds: Bounds, from: Bounds, model: Model): Bounds {
     )
 }
 
-/** `servers` is raised only from 2 to 3, where one can be left behind. `corners.ts` covers larger ensembles. */
+/** `servers` is raised only from 2 to 3, where one can be left behind. The corners cover larger ensembles. */
 const usefulBounds = (bounds: Bounds, model: Model) =>
   boundsAbove(bounds, model).filter(({ raised }) => raised !== 'servers' || bounds['servers'] === 2)

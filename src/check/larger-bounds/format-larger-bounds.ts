@@ -1,13 +1,15 @@
 /** Formats the rows of the model checker's summary about larger bounds: which were searched, their results, and which to try next. */
-import type { CheckResult } from '../engine/check-result.js'
 import { amount, duration } from '../../base/text/format-numbers.js'
-import type { Look } from '../../base/text/colors.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import { corners } from './corners.js'
-import type { EstimatedBounds, ExploredBounds } from './bounds-search.js'
+import { plans } from './model-plans.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
-import { smallRanges } from './small-corners.js'
-import type { LargerBoundsResult, BoundsAdvice, Difference, ExploredCorner } from './reached-bounds.js'
+import type {
+  LargerBoundsResult,
+  BoundsAdvice,
+  Difference,
+  EstimatedBounds,
+  ExploredCorner,
+} from './reached-bounds.js'
 
 type Rows = readonly (readonly [name: string, value: string])[]
 
@@ -74,7 +76,7 @@ export function cornerTable(
   { model, bounds: own }: ModelRequest,
 ): readonly (readonly string[])[] {
   if (explored.length === 0) return []
-  const all = corners[model]!
+  const all = plans[model]!.corners!
   const names = Object.keys(all[0]!.bounds).filter((name) => all.every(({ bounds }) => name in bounds))
   const rows = explored.map((corner) => {
     const { bounds } = corner
@@ -93,7 +95,7 @@ export function cornerTable(
 function formatCorner({ complete, states, walks, guidedSteps, differs, violates }: ExploredCorner): string {
   if (violates !== null) return `violates ${violates}`
   const parts = [
-    ...(states === 0 ? [] : [`${complete ? 'all' : 'first'} ${amount(states)} states`]),
+    ...(complete ? ['all states'] : states === 0 ? [] : [`first ${amount(states)} states`]),
     ...(walks === 0 || complete ? [] : [`${amount(walks)} walks`]),
     ...(guidedSteps === 0 || complete ? [] : [`${amount(guidedSteps)} guided steps`]),
   ]
@@ -104,28 +106,10 @@ function formatCorner({ complete, states, walks, guidedSteps, differs, violates 
 /** The row `small`: the largest small corners, by their number of servers. */
 export function formatSmallCorners({ small }: Pick<LargerBoundsResult, 'small'>, model: string): Rows {
   if (small.length === 0) return []
-  const names = Object.keys(smallRanges[model]!)
+  const names = Object.keys(plans[model]!.ranges!)
   const lists = [...new Set(small.map(({ servers }) => servers))].map((size) => {
     const ofSize = small.filter(({ servers }) => servers === size)
     return `with ${size} servers ${ofSize.map((bounds) => names.map((name) => bounds[name]).join('/')).join(', ')}`
   })
   return [['small', `all states up to these ${names.join('/')}: ${lists.join('; ')}`]]
-}
-
-/** The result of `--raise-bounds` at one set of larger bounds. */
-export function formatRaisedBounds(
-  bounds: Bounds,
-  result: CheckResult,
-  from: Bounds,
-  { paint }: Look,
-): string {
-  const { verdict, distinct, seconds } = result
-  const dyed = verdict === 'holds' ? paint.good(verdict) : paint.old(verdict)
-  return `  ${flagsBeyond(bounds, from)}: ${dyed}, ${amount(distinct)} distinct states, ${duration(seconds)}\n`
-}
-
-/** The largest bounds that were explored. */
-export function formatLargest(largest: readonly ExploredBounds[], from: Bounds): string {
-  const all = largest.map(({ bounds }) => flagsBeyond(bounds, from) || 'those above')
-  return `  largest bounds explored completely: ${all.join('; ')}\n`
 }

@@ -76,6 +76,20 @@ export function flagsBeyond(bounds: Bounds, usual: Bounds): string {
     .join(' ')
 }
 
+/** The same bounds with every reduction, such as symmetry, turned off. */
+export const withoutReductions = (bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): Bounds =>
+  Object.fromEntries(
+    Object.entries(bounds).map(([name, value]) => [name, options[name]?.reduces ? false : value]),
+  )
+
+/** The bounds on which the result of a step can depend. */
+export const withoutBudgets = (bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): Bounds =>
+  Object.fromEntries(Object.entries(bounds).filter(([name]) => !options[name]?.isBudget))
+
+/** The number of bounds that differ from `usual`. */
+export const countChanges = (bounds: Bounds, usual: Bounds): number =>
+  Object.keys(bounds).filter((name) => bounds[name] !== usual[name]).length
+
 /** Equal bounds have equal keys. */
 export const keyOfBounds = (bounds: Bounds): string =>
   JSON.stringify(Object.entries(bounds).toSorted(([a], [b]) => (a < b ? -1 : 1)))

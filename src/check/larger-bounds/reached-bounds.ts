@@ -1,11 +1,15 @@
 /**
- * The result types of the model checker's search beyond the requested bounds (`io/variant-search.ts`). `--json` prints these
+ * The result types of the model checker's search beyond the requested bounds (`io/search-models.ts`). `--json` prints these
  * fields. Bounds are size limits, such as 3 servers and 1 crash. A variant is a user's change of the spec.
  */
 import type { Counterexample } from '../model/counterexample.js'
 import type { Exemption } from '../coverage/exemptions.js'
-import type { EstimatedBounds } from './bounds-search.js'
-import type { Bounds } from './raise-bounds.js'
+import type { Bounds, RaisedBounds } from './raise-bounds.js'
+
+export interface EstimatedBounds extends RaisedBounds {
+  readonly states: number
+  readonly seconds: number
+}
 
 /** Advice after an exhaustive run: the behaviour that its bounds excluded, and the bounds to try next. */
 export interface BoundsAdvice {

@@ -1,7 +1,15 @@
 /** Wraps a user's model, and validates every value that its functions return. The checker then sees only frozen plain data. */
 import { excuses } from '../coverage/exemptions.js'
 import { canonical, isFields } from '../values/canonical.js'
-import { describeValue, fromPlain, toPlain, UnsupportedValue } from '../values/user-values.js'
+import {
+  describeValue,
+  entriesOf,
+  fromPlain,
+  toText,
+  toPlain,
+  toPlainState,
+  UnsupportedValue,
+} from '../values/user-values.js'
 import { InputError } from './input-error.js'
 import type { Goal, Invariant, StepDescription } from './model.js'
 import type { ShownPart, ShownState, ShownValue } from './shown.js'
@@ -24,13 +32,14 @@ export function checkedModel(path: string, model: AnyModel): AnyModel {
     stored(
       'next',
       callUser('next', () => model.next(before, taken)),
+      toPlainState,
     )
   return {
     ...model,
     name: model.name,
     processes: model.processes,
     initial() {
-      const states = listOf('initial', () => model.initial())
+      const states = listOf('initial', () => model.initial(), toPlainState)
       if (states.length === 0) throw wrongResult('initial', states, 'an array with at least one state')
       return states
     },
@@ -46,13 +55,13 @@ export function checkedModel(path: string, model: AnyModel): AnyModel {
     tell: (before, taken, after) =>
       toDescription(callUser('tell', () => model.tell(state(before), action(taken), state(after)))),
     show: (shown) => toShownState(callUser('show', () => model.show(state(shown)))),
-    ...(model.view && {
-      view: (viewed) =>
-        stored(
-          'view',
-          callUser('view', () => model.view!(state(viewed))),
-        ) as never,
-    }),
+    view(viewed) {
+      const view = stored(
+        'view',
+        callUser('view', () => (model.view ? model.view(state(viewed)) : state(viewed))),
+      )
+      return isFields(view) ? view : { state: view }
+    },
   }
 }
 
@@ -92,26 +101,26 @@ function cachedOpen(): Open {
   }
 }
 
-function stored(name: string, value: unknown): unknown {
+function stored(name: string, value: unknown, convert = toPlain): unknown {
   const expected =
     'plain data: objects, arrays, Sets, Maps, strings, finite numbers, bigints, booleans or null'
   if (value === undefined || value instanceof Promise) throw wrongResult(name, value, expected)
   try {
-    return toPlain(value)
+    return convert(value)
   } catch (error) {
     if (!(error instanceof UnsupportedValue)) throw error
     throw new ModelError(`${name} returned a value that contains ${error.message}; expected ${expected}`)
   }
 }
 
-function listOf(name: string, call: () => Iterable<unknown>): readonly unknown[] {
+function listOf(name: string, call: () => Iterable<unknown>, convert = toPlain): readonly unknown[] {
   const items = callUser(name, () => {
     const list: unknown = call()
     if (typeof list !== 'object' || list === null || !(Symbol.iterator in list))
       throw wrongResult(name, list, 'an array')
     return [...(list as Iterable<unknown>)]
   })
-  return items.map((item) => stored(name, item))
+  return items.map((item) => stored(name, item, convert))
 }
 
 /** Repeats a step on a copy that isn't frozen, because code outside of strict mode changes a frozen object without any error. */
@@ -123,7 +132,7 @@ function requirePurity(
 ): void {
   const copy = structuredClone(fromPlain(before))
   const again = nextOf(copy, fromPlain(taken))
-  if (canonical(toPlain(copy)) !== canonical(before)) throw changedArgument('next')
+  if (canonical(toPlainState(copy)) !== canonical(before)) throw changedArgument('next')
   if (canonical(again) !== canonical(after))
     throw new ModelError(
       'next returned two different states for the same arguments; it may depend on nothing else',
@@ -189,14 +198,3 @@ const toShownPart = (part: unknown): ShownPart =>
 
 const toShownValue = (value: unknown): ShownValue =>
   Array.isArray(value) || value instanceof Set ? [...value].map(toText) : toText(value ?? '')
-
-function toText(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return String(value)
-  if (Array.isArray(value) || value instanceof Set) return `[${[...value].map(toText).join(', ')}]`
-  return `{${entriesOf(value)
-    .map(([name, each]) => `${name}: ${toText(each)}`)
-    .join(', ')}}`
-}
-
-const entriesOf = (value: object): readonly (readonly [string, unknown])[] =>
-  value instanceof Map ? [...value].map(([key, each]) => [toText(key), each]) : Object.entries(value)

@@ -2,6 +2,7 @@
 import { formatPart } from './changes.js'
 import type { Violation } from './counterexample.js'
 import { formatErrorPlace } from './error-place.js'
+import { isComparison } from './model.js'
 import type { AnyModel, Path } from './space.js'
 import { ModelError } from './user-calls.js'
 
@@ -18,13 +19,19 @@ export interface BrokenPath extends Path {
   readonly end?: Int32Array
 }
 
-/** Every invariant that a state violates. */
-export function brokenIn(model: AnyModel, state: unknown): Violation[] {
+/** Every invariant that a state violates, and each of its differences from the spec. */
+export function allBrokenIn(model: AnyModel, state: unknown): Violation[] {
   return model.invariants.flatMap((invariant) => {
     const found = invariant.broken(state)
     const { rule, name } = invariant
     return found === null ? [] : [{ kind: 'invariant' as const, rule, name, found }]
   })
+}
+
+/** The violations of a state that a search reports. A difference from the spec is one only if no rule is violated. */
+export function brokenIn(model: AnyModel, state: unknown): Violation[] {
+  const all = allBrokenIn(model, state)
+  return all.every(isComparison) ? all : all.filter((each) => !isComparison(each))
 }
 
 /** A state as one line. */

@@ -67,6 +67,8 @@ export interface ModelOption {
   readonly never?: readonly string[]
   /** Whether it can mix old and new servers, with the bound `upgrade`. */
   readonly mixes?: true
+  /** Whether its servers can run without zoospec's repairs of the protocol, with the bound `without`. */
+  readonly undoesRepairs?: true
   /** Whether majorities always decide, so that a variant's quorums are refused. */
   readonly onlyMajorities?: true
   /** The models whose invariants this model can check (default: only its own). */

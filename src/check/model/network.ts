@@ -29,6 +29,10 @@ export interface Step<Local, Message, Note> {
   readonly rules: readonly string[]
 }
 
+/** What one search counts by itself, to explore many bounds at once (`engine/sweep.ts`). */
+export const expenses = ['election', 'write', 'crash'] as const
+export type Expense = (typeof expenses)[number]
+
 /**
  * A step of the world. It applies in this order: the world, the channels (crashes, then cuts), the processes, each with
  * an event. If one of these events is not allowed, the step is not.
@@ -45,6 +49,8 @@ export interface WorldStep<Event, World> {
   readonly isFault: boolean
   /** Whether the step is a repair, or other help from outside. A path to the goal may not need it if the goal `endures`. */
   readonly isRepair?: boolean
+  /** Present if the model leaves it to the search to count this step. */
+  readonly expense?: Expense
   readonly text: string
   readonly rules: readonly string[]
 }
@@ -90,6 +96,13 @@ export interface Network<Local, Event, Message, World, Note, View> {
   isSilent?(world: World, from: number, to: number): boolean
   /** The steps of the world: client requests, elections that are one step, crashes, restarts, cut links. */
   readonly worldSteps: WorldSteps<Event, World, View>
+  /** Describes a model that leaves its expenses to the search. */
+  readonly expenses?: {
+    /** The elections that the model has on top of its bound. */
+    readonly extraElections: number
+    /** The world as the goal sees it once no election or write is left. */
+    spent<Known extends object>(world: Known): Known
+  }
   /** The world after a note. */
   recordNote(world: World, process: number, note: Note): World
   readonly invariants: NetworkInvariants<Local, World, View>

@@ -2,6 +2,7 @@
 import { describeValue } from '../values/user-values.js'
 import { formatErrorPlace } from './error-place.js'
 import { InputError } from './input-error.js'
+import { withoutOutsideReads } from '../values/outside-reads.js'
 
 /** A function of a user's model has misbehaved. In a run, this is the verdict `failed`. Elsewhere only its message is printed. */
 export class ModelError extends InputError {
@@ -20,10 +21,15 @@ export const changedArgument = (name: string, detail = ''): ModelError =>
     `${name} changes its argument${detail}; make a copy instead, as in { ...state, line: [...state.line, item] }`,
   )
 
+const readsOutside = (name: string, source: string): ModelError =>
+  new ModelError(
+    `${name} calls ${source}, but may depend only on its arguments; make each random outcome an action, and keep the time in the state`,
+  )
+
 /** Adds the function's name to its errors. Its arguments should be frozen, so that a change throws. */
 export function callUser<Result>(name: string, call: () => Result): Result {
   try {
-    return call()
+    return withoutOutsideReads(call, (source) => readsOutside(name, source))
   } catch (error) {
     if (error instanceof InputError) throw error
     const place = formatErrorPlace(error)

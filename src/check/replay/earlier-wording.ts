@@ -1,4 +1,4 @@
-/** Earlier versions wrote permissions as numbers. Replay rewords its own lines, to compare them with those of such a counterexample. */
+/** Earlier versions wrote permissions as numbers, and had another name for a learner's buffer. Replay rewords its own lines, to compare them with those of such a counterexample. */
 import { Perms } from '../../../spec/vocabulary/index.js'
 
 const aclEntry = /(\S+):((?:\|?(?:ALL|NONE|READ|WRITE|CREATE|DELETE|ADMIN))+)\b/g
@@ -11,5 +11,5 @@ export function toEarlierWording(model: string, line: string): string {
     return line.replaceAll(aclEntry, (_, id: string, names: string) => `${id}:${parsePerms(names)}`)
   if (model === 'tree')
     return line.replaceAll(aclEntry, (_, _id, names: string) => `perms ${parsePerms(names)}`)
-  return line
+  return line.replaceAll(/\bbuffered\b/g, 'kept until NEWLEADER')
 }

@@ -2,7 +2,7 @@
 import { isOver } from '../coverage/exemptions.js'
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Counterexample, ModelRequest, PathStep, Violation } from '../model/counterexample.js'
-import { brokenIn, deadlock, thrown } from '../model/findings.js'
+import { allBrokenIn, deadlock, thrown } from '../model/findings.js'
 import type { Model } from '../model/model.js'
 import type { ShownState } from '../model/shown.js'
 import type { AnyModel } from '../model/space.js'
@@ -99,7 +99,7 @@ export class ModelWalk<State = unknown, Action = unknown> {
 
   /** Every invariant that the current state violates. */
   broken(): readonly Violation[] {
-    return brokenIn(this.plain, this.at)
+    return allBrokenIn(this.plain, this.at)
   }
 
   /** The violation in the current state; null if there is none. @param withGoal also searches a path to the goal */
@@ -195,7 +195,7 @@ export function counterexampleFrom<State, Action>(
   const named = pathWithNames(model, first, actions)
   if (named !== null) {
     const own = { ...request, bounds: { ...request.bounds, ...named.bounds } }
-    const again = brokenIn(named.model, named.end)
+    const again = allBrokenIn(named.model, named.end)
     const found = again.find(({ rule, name }) => rule === violation.rule && name === violation.name)
     return counterexampleFrom(named.model, own, named.first, named.actions, found ?? violation)
   }

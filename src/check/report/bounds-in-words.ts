@@ -38,7 +38,7 @@ const nouns: Readonly<Record<string, string>> = {
 }
 
 /** These only say how the states are explored. */
-const technical = ['symmetry', 'messages', 'capacity']
+const technical = ['symmetry', 'messages', 'capacity', 'partial']
 
 /** Leaves out the bounds that are 0 or off. */
 export const listBounds = (bounds: Bounds): readonly string[] =>
@@ -48,6 +48,7 @@ export const listBounds = (bounds: Bounds): readonly string[] =>
 
 function describeBound(name: string, value: Bounds[string]): string {
   if (name === 'upgrade') return value === 'new' ? 'only new servers' : 'old and new versions'
+  if (name === 'without') return "Apache's protocol"
   if (name === 'goal') return `the goal ${value}`
   if (typeof value !== 'number' || !Object.hasOwn(nouns, name))
     return value === true ? `--${name}` : `${name} ${value}`

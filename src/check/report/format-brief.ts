@@ -28,7 +28,7 @@ export interface ModelRun {
 }
 
 /** The rows of the summary that qualify a violation. */
-const limitsOfViolation = ['limit', 'quorums', 'spec', 'skipped', 'elsewhere']
+const limitsOfViolation = ['limit', 'undecided', 'quorums', 'spec', 'skipped', 'elsewhere']
 /** The rows that qualify any other verdict. */
 const limitsOfPass = [...limitsOfViolation, 'not judged', 'assumed', 'untested', 'try', 'fixed', 'excused']
 
@@ -61,10 +61,16 @@ export function listWarnings({ request, result, additions }: ModelRun): readonly
 /** What a run without a violation has explored exhaustively, and what it has only sampled or left out. */
 export function listExplored({ request, result, additions }: ModelRun): readonly SummaryRow[] {
   const { ahead, beyond } = additions
-  if (!result.exhausted) return summaryRows(request, result).filter(([name]) => name === 'explored')
+  if (!result.exhausted && ahead === undefined)
+    return summaryRows(request, result).filter(([name]) => name === 'explored')
   const own = `all ${amount(result.distinct)} states within these bounds`
-  if (ahead !== undefined)
-    return [['exhaustive', `${own}${describeComplete(ahead)}`], describeSampled(ahead, request.bounds)]
+  if (ahead !== undefined) {
+    const rest: SummaryRow = ['not checked', `the rest of the search at larger bounds: ${result.stopped}`]
+    return [
+      ['exhaustive', `${own}${describeComplete(ahead)}`],
+      result.exhausted ? describeSampled(ahead, request.bounds) : rest,
+    ]
+  }
   const flags = (beyond?.leftOut ?? []).map((name) => `--${name}`)
   const unchecked = `larger bounds${flags.length === 0 ? '' : `, and anything that needs ${joinWords(flags, 'or')}`}`
   return [['exhaustive', own], ...(beyond ? [['not checked', unchecked] as const] : [])]

@@ -8,6 +8,7 @@ import { byPart, sentBy } from '../model/step-lines.js'
 import { changeWords, formatValue, nothing } from '../../base/text/changed-part.js'
 import { colored, type ColoredWord, wrapPhrases, type Look } from '../../base/text/colors.js'
 import { padTo, widthOf, wrapWords } from '../../base/text/wrap-lines.js'
+import { abridge } from './abridge.js'
 
 /** The whole counterexample. */
 export function formatCounterexample(counterexample: Counterexample, look: Look): string {
@@ -40,7 +41,7 @@ const isDifference = ({ request, violation }: Counterexample): boolean =>
 function formatDifference({ steps, violation }: Counterexample, { width, paint }: Look): string[] {
   return [
     paint.old(`differs from the spec after step ${steps.length}, and violates no rule:`),
-    ...wrapWords(violation.found, width - 2).map((line) => `  ${line}`),
+    ...wrapWords(abridge(violation.found), width - 2).map((line) => `  ${line}`),
   ]
 }
 
@@ -93,7 +94,7 @@ export function formatStep(
   const indent = '     '
   const lead = `${String(number).padStart(3)}  `
   const rules = step.rules.join(' ')
-  const words = wrapWords(step.text, width - indent.length)
+  const words = wrapWords(abridge(step.text), width - indent.length)
   const lines = words.map((line, at) => (at === 0 ? paint.faint(lead) : indent) + paint.strong(line))
   if (rules !== '') {
     const last = lines.length - 1
@@ -134,9 +135,9 @@ function wordsOf(
   const { was, by, is } = changeWords(change)
   const words = [
     ...colored(change.field ?? '', null),
-    ...colored(was === nothing ? 'none' : was, 'old'),
+    ...colored(was === nothing ? 'none' : abridge(was), 'old'),
     ...colored(by, null),
-    ...colored(is === nothing ? 'none' : is, 'good'),
+    ...colored(is === nothing ? 'none' : abridge(is), 'good'),
   ]
   const [last, dye] = words.at(-1)!
   return at === length - 1 ? words : words.with(-1, [`${last};`, dye])
@@ -144,7 +145,7 @@ function wordsOf(
 
 /** Texts, each but the last with a mark behind it. */
 const separated = (texts: readonly string[], mark: string): readonly (readonly ColoredWord[])[] =>
-  texts.map((text, at) => colored(at === texts.length - 1 ? text : text + mark, null))
+  texts.map((text, at) => colored(abridge(text) + (at === texts.length - 1 ? '' : mark), null))
 
 /** As wide as the longest name, within reason. */
 const columnOf = (names: readonly string[]): number =>
@@ -164,7 +165,7 @@ export function formatViolation(violation: Violation, step: number, { width, pai
   return [
     `${paint.bad(head)} ${first.replace(rule, paint.rule)}`,
     ...rest.map((line) => ' '.repeat(head.length + 1) + line),
-    ...wrapWords(violation.found, width - 2).map((line) => `  ${line}`),
+    ...wrapWords(abridge(violation.found), width - 2).map((line) => `  ${line}`),
   ]
 }
 

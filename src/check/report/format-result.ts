@@ -35,6 +35,8 @@ export interface ResultAdditions extends LargerBounds {
   readonly upgrade?: UpgradeAdvice
   /** Rules that only one of two mixed versions promises. */
   readonly notJudged?: readonly string[]
+  /** The invariants of a user's model that may be violated too, because the run has stopped at another one. */
+  readonly undecided?: readonly string[]
   /** Why the verdict is `not exercised`. */
   readonly cause?: string
   /** What the model takes for granted. */
@@ -119,6 +121,7 @@ export function summaryRows(
     proof,
     upgrade,
     notJudged = [],
+    undecided = [],
     withoutFaults,
     notRun = [],
     runnable,
@@ -180,6 +183,11 @@ export function summaryRows(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,
     ),
     ['limit', isOwn && isStuck && formatMissingEvents(result.covered)],
+    [
+      'undecided',
+      undecided.length > 0 &&
+        `${undecided.join(', ')}: the search stops at a violation, unless you raise --max-violations`,
+    ],
     ['quorums', halfQuorums && formatHalfQuorums(halfQuorums)],
     ['spec', inSpec.length > 0 && formatInSpec(inSpec)],
     ['skipped', replaced.length > 0 && `${replaced.join(', ')}: replaced by the variant`],

@@ -2,6 +2,8 @@
  * The reference semantics of a `Network` (processes, channels, and an environment called the world), as an unoptimized `Model`.
  * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
+import { joinWords } from '../../base/text/join-words.js'
+import { findFalseGuards } from '../coverage/false-guards.js'
 import { excuseFor } from '../coverage/exemptions.js'
 import { canonical, worldActionName, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, StepDescription, ToldMessage, TracedEvent } from '../model/model.js'
@@ -167,7 +169,12 @@ export function networkModel<Local, Event, Message, World, Note, View>(
       const [message = null] = content
       const what = message === null ? 'the end of the connection' : network.tellMessage(message)
       const [sender, receiver] = [network.processes[from], network.processes[to]]
-      return `${receiver} has no rule for ${what} from ${sender} (${formatPart(network.show(to, state.locals[to]!))})`
+      const guards = findFalseGuards(() => perform(state, deliveryOf(refused)))
+      const cause =
+        guards.length === 0
+          ? ''
+          : `, because ${joinWords(guards)} ${guards.length === 1 ? 'is' : 'are'} false`
+      return `${receiver} has no rule for ${what} from ${sender} (${formatPart(network.show(to, state.locals[to]!))})${cause}`
     },
   }
 

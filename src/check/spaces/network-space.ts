@@ -97,10 +97,28 @@ export class NetworkSpace extends NetworkRow {
 
   expand(emit: SuccessorCallback): void {
     this.beginExpansion()
-    for (let process = 0; process < this.n; process++) this.ownSteps(process, emit)
-    for (let slot = this.n; slot < this.worldSlot; slot++)
-      if (this.current[slot] !== empty) this.delivery(slot, emit)
+    this.processesSteps(emit)
     this.worldSteps(emit)
+  }
+
+  /**
+   * Emits only the steps with one expense, or with -1 those without any.
+   * @returns a bit for each other expense that a step of the environment has
+   */
+  expandAtCost(expense: number, emit: SuccessorCallback): number {
+    this.beginExpansion()
+    if (expense === -1) this.processesSteps(emit)
+    return this.worldSteps(emit, expense)
+  }
+
+  /** The flags of `world-steps.ts` for the loaded state. */
+  goalFlags(isSpent = false): number {
+    return this.tables.world.flags(this.overview(), isSpent)
+  }
+
+  /** See {@link Network.expenses}. */
+  get extraElections(): number {
+    return this.network.expenses!.extraElections
   }
 
   broken(): boolean {
@@ -134,21 +152,21 @@ export class NetworkSpace extends NetworkRow {
   atGoal(): boolean {
     const { ofAll } = this.network.goal ?? {}
     return ofAll === undefined
-      ? (this.worldFlags() & goalFlag) !== 0
+      ? (this.goalFlags() & goalFlag) !== 0
       : ofAll.holds(this.tables.everythingIn(this.current))
   }
 
   isDone(): boolean {
-    return (this.worldFlags() & doneFlag) !== 0
+    return (this.goalFlags() & doneFlag) !== 0
   }
 
   excuse(): Exemption | null {
     const isAsked = this.network.goal?.ofAll?.from(this.tables.everythingIn(this.current)) !== false
-    return excuseFor(isAsked, excuseIn(this.worldFlags()))
+    return excuseFor(isAsked, excuseIn(this.goalFlags()))
   }
 
   mayEnd(): boolean {
-    return (this.worldFlags() & endFlag) !== 0
+    return (this.goalFlags() & endFlag) !== 0
   }
 
   protected override settle(): void {
@@ -160,6 +178,12 @@ export class NetworkSpace extends NetworkRow {
     this.refused = false
     this.started = true
     this.restore()
+  }
+
+  private processesSteps(emit: SuccessorCallback): void {
+    for (let process = 0; process < this.n; process++) this.ownSteps(process, emit)
+    for (let slot = this.n; slot < this.worldSlot; slot++)
+      if (this.current[slot] !== empty) this.delivery(slot, emit)
   }
 
   /** Emits the steps that a process takes by itself. Their memo entry is a count, then `event, step, kind` for each. */
@@ -215,10 +239,6 @@ export class NetworkSpace extends NetworkRow {
     this.send(emit)
   }
 
-  private worldFlags(): number {
-    return this.tables.world.flags(this.overview())
-  }
-
   /** The current state's key for the world's memo tables. */
   protected overview(): number {
     if (this.currentOverview === -1) this.currentOverview = this.tables.overviewOf(this.current)
@@ -226,13 +246,18 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** Emits the environment's steps, such as crashes. Their memo entry is `count, step, step, …`. */
-  private worldSteps(emit: SuccessorCallback): void {
+  private worldSteps(emit: SuccessorCallback, expense?: number): number {
     const { world } = this.tables
     const at = world.of(this.overview())
-    const endures = (this.worldFlags() & enduresFlag) !== 0
+    const endures = (this.goalFlags() & enduresFlag) !== 0
     const end = at + world.entries.words[at]!
-    for (let step = at + 1; step <= end; step++)
-      this.worldStep(world.steps[world.entries.words[step]!]!, endures, emit)
+    let others = 0
+    for (let entry = at + 1; entry <= end; entry++) {
+      const step = world.steps[world.entries.words[entry]!]!
+      if (expense === undefined || step.expense === expense) this.worldStep(step, endures, emit)
+      else if (step.expense !== -1) others |= 1 << step.expense
+    }
+    return others
   }
 
   protected worldStep(step: NumberedWorldStep, endures: boolean, emit: SuccessorCallback): void {

@@ -50,9 +50,10 @@ export class NetworkValues {
 
   /** Decodes the views of an overview. */
   viewsIn(overview: number): readonly unknown[] {
-    return Array.from({ length: this.n }, (_, process) =>
-      this.views.value(this.overviews.at(overview, process)),
-    )
+    const views: unknown[] = []
+    for (let process = 0; process < this.n; process++)
+      views.push(this.views.value(this.overviews.at(overview, process)))
+    return views
   }
 
   worldIn(overview: number): unknown {

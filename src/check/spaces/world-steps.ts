@@ -5,7 +5,7 @@
 import { worldActionName } from '../values/canonical.js'
 import type { Exemption } from '../model/model.js'
 import { excuses } from '../coverage/exemptions.js'
-import type { WorldStep } from '../model/network.js'
+import { expenses, type WorldStep } from '../model/network.js'
 import { Column, Pool, TupleTable } from '../values/int-tables.js'
 import type { Part } from '../model/in-parts.js'
 import { readOf, watched } from '../values/watched.js'
@@ -29,6 +29,8 @@ export interface NumberedWorldStep {
   readonly kind: number
   readonly fault: boolean
   readonly repair: boolean
+  /** Its index in `expenses`, or -1. */
+  readonly expense: number
   readonly world: number
   readonly crashed: readonly number[]
   readonly cut: readonly (readonly [number, number])[]
@@ -65,11 +67,18 @@ export class CachedWorldSteps {
     this.knownFlags = new Column()
   }
 
-  flags(overview: number): number {
+  /** @param isSpent whether the search has used up the expenses that it counts */
+  flags(overview: number, isSpent = false): number {
     const { knownFlags, tables } = this
-    if (knownFlags.get(overview) === -1)
-      knownFlags.set(overview, this.flagsOf(tables.worldIn(overview), tables.viewsIn(overview)))
-    return knownFlags.get(overview)
+    const at = 2 * overview + Number(isSpent)
+    if (knownFlags.get(at) !== -1) return knownFlags.get(at)
+    const world = tables.worldIn(overview)
+    const flags = this.flagsOf(
+      isSpent ? tables.network.expenses!.spent(world as object) : world,
+      tables.viewsIn(overview),
+    )
+    knownFlags.set(at, flags)
+    return flags
   }
 
   kindOf({ action, isFault }: WorldStep<unknown, unknown>): number {
@@ -78,10 +87,10 @@ export class CachedWorldSteps {
 
   private make(overview: number): number {
     const { entries } = this
-    const steps = this.parts.flatMap((part) => part.of(overview))
     const at = entries.length
-    entries.push(steps.length)
-    for (const step of steps) entries.push(step)
+    entries.push(0)
+    for (const part of this.parts) for (const step of part.of(overview)) entries.push(step)
+    entries.words[at] = entries.length - at - 1
     return at
   }
 
@@ -104,6 +113,7 @@ export class CachedWorldSteps {
       kind: this.kindOf(step),
       fault: step.isFault,
       repair: step.isRepair ?? false,
+      expense: expenses.indexOf(step.expense!),
       world: tables.worlds.intern(step.world),
       crashed: step.crashed,
       cut: step.cut,

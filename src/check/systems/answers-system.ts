@@ -51,7 +51,11 @@ type AnswersNetwork<Event = AnsweringEvent> = Network<
 
 /** With `empty`, the servers start before their first election, which counts towards no bound. */
 export function answers(
-  { empty = false, ...given }: Partial<AnswersBounds> & { readonly empty?: boolean } = {},
+  {
+    empty = false,
+    without,
+    ...given
+  }: Partial<AnswersBounds> & { readonly empty?: boolean; readonly without?: string } = {},
   variant?: Variant,
 ): AnswersNetwork<AnsweringEvent | LagEvent> {
   const bounds = { ...defaultAnswersBounds, ...given }
@@ -68,7 +72,14 @@ export function answers(
   }
   const own = [...(variant?.invariants ?? []), ...(variant?.goals ?? [])]
   const recordsMissed = own.some(({ model }) => model === 'answers')
-  const setup = { servers, observers, clients, recordsMissed, ...variedQuorums(variant, bounds, coverage) }
+  const setup = {
+    servers,
+    observers,
+    clients,
+    recordsMissed,
+    without,
+    ...variedQuorums(variant, bounds, coverage),
+  }
   const network = answersNetwork(machines, setup, (ensemble) => {
     if (empty) return ensemble.initial()
     const { participants } = ensemble.ensemble

@@ -26,5 +26,9 @@ export function broadcast(bounds: Partial<BroadcastBounds> = {}, variant?: Varia
   const network = { ...broadcastNetwork(machinesOf(variant, coverage), all), coverage }
   return variant === undefined
     ? network
-    : withSymmetryCheck(network, broadcastNetwork(uncountedMachines(variant), all))
+    : withSymmetryCheck(
+        network,
+        broadcastNetwork(uncountedMachines(variant), all),
+        variant.quorums !== undefined,
+      )
 }

@@ -4,9 +4,20 @@
  */
 
 import { inParts, type Steps } from '../model/in-parts.js'
+import type { Expense } from '../model/network.js'
 
 /** How often each kind of step may happen. */
 export type Budget<Kind extends string> = Readonly<Record<Kind, number>>
+
+/** A budget of this size is never spent. Its steps name their expense instead, and the search counts them. */
+export const uncounted = 1_000_000
+
+const expenseOf: Readonly<Record<string, Expense>> = {
+  elections: 'election',
+  transactions: 'write',
+  requests: 'write',
+  crashes: 'crash',
+}
 
 /** A world with its remaining budget. */
 export type BudgetedState<World, Kind extends string> = World & { readonly left: Budget<Kind> }
@@ -34,11 +45,17 @@ export function withinBudget<
   type Known = BudgetedState<World, Kind>
   type KnownStep = Step & { readonly world: Known }
 
+  const spentBudgets = Object.fromEntries(
+    Object.entries<number>(budget).flatMap(([kind, size]) => (size >= uncounted ? [[kind, 0]] : [])),
+  )
+
   function affordable(step: Step, world: Known, views: readonly View[]): KnownStep | null {
     const { left } = world
     const cost = costOf(step, views, world)
     if (cost === null) return { ...step, world: withLeft(step.world, world) }
     if (left[cost] === 0) return null
+    if (left[cost] >= uncounted)
+      return { ...step, world: withLeft(step.world, world), expense: expenseOf[cost] }
     return { ...step, world: { ...step.world, left: { ...left, [cost]: left[cost] - 1 } } }
   }
 
@@ -54,6 +71,13 @@ export function withinBudget<
             steps(world, views).flatMap((step) => affordable(step, world, views) ?? []),
       ),
     ),
+    expenses: {
+      extraElections: Math.max(0, ((budget as Budget<string>)['elections'] ?? 0) - uncounted),
+      spent: <Of extends object>(world: Of): Of => ({
+        ...world,
+        left: { ...(world as unknown as Known).left, ...spentBudgets },
+      }),
+    },
     recordNote: (world: Known, process: number, note: Note): Known =>
       withLeft(network.recordNote(world, process, note), world),
   }

@@ -2,7 +2,7 @@
 import type { ComposedSetup } from '../../../spec/ensemble/composed-network.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
 import type { View, World, WorldAction, WorldStep } from '../../../spec/ensemble/ensemble-world.js'
-import type { Budget, BudgetedState } from './budget.js'
+import { type Budget, type BudgetedState, uncounted } from './budget.js'
 
 /** How often each event may happen. */
 export interface Counts {
@@ -36,7 +36,7 @@ export const noCounts: Counts = {
 }
 
 export interface Bounds
-  extends Omit<EnsembleSetup, 'anyTie' | 'counterLimit' | 'quorums' | 'holdsBack'>, Counts {
+  extends Omit<EnsembleSetup, 'anyTie' | 'counterLimit' | 'quorums' | 'holdsBack' | 'without'>, Counts {
   /** Elections, each of which begins an epoch. */
   readonly epochs: number
   /** Symmetry: states that differ only in names are one, and either of two equal votes may win. */
@@ -58,7 +58,7 @@ export const defaultBounds: Bounds = {
 }
 
 export interface ComposedBounds
-  extends Omit<ComposedSetup, 'counterLimit' | 'quorums' | 'holdsBack'>, Counts {}
+  extends Omit<ComposedSetup, 'counterLimit' | 'quorums' | 'holdsBack' | 'without'>, Counts {}
 
 export const defaultComposedBounds: ComposedBounds = {
   servers: 2,
@@ -130,17 +130,15 @@ export function excuseWithoutElections(
 /** Whether the goal holds and all writes that the bounds allow were committed. */
 export const doneWith =
   <Seen>(
-    { transactions, forwarded }: Counts,
+    { transactions, forwarded, history }: Counts & Pick<Bounds, 'history'>,
     holds: (world: BudgetedWorld, views: readonly Seen[]) => boolean,
   ) =>
   (world: BudgetedWorld, views: readonly Seen[]): boolean => {
     const { left, requests, committed } = world
-    const writesBeforeStart = requests - transactions - forwarded
-    const done = committed.filter(({ request }) => request > writesBeforeStart)
+    if (left.transactions + left.forwarded > 0) return false
+    const writes = transactions < uncounted ? transactions + forwarded : requests - history
     return (
-      left.transactions + left.forwarded === 0 &&
-      done.length === transactions + forwarded &&
-      holds(world, views)
+      committed.filter(({ request }) => request > requests - writes).length === writes && holds(world, views)
     )
   }
 

@@ -46,7 +46,7 @@ export function ensemble(bounds: Partial<Bounds & CounterLimit> = {}, variant?: 
   const network = { ...ensembleOf(machinesOf(variant, coverage), setup), coverage }
   return variant === undefined
     ? network
-    : withSymmetryCheck(network, ensembleOf(uncountedMachines(variant), setup))
+    : withSymmetryCheck(network, ensembleOf(uncountedMachines(variant), setup), variant.quorums !== undefined)
 }
 
 /** An ensemble with other machines. */

@@ -252,7 +252,7 @@ function validated(
   const seen = sessionsSeen(after)
   const text = () => formatAction(action)
   const broken = [...differences, ...violationsOf(sessionInvariants, text, ...seen)]
-  if (known === null) return { ...after, broken }
+  if (known === null) return { ...withStoppedClock(after, action.session), broken }
   // SESSION-83: any other step has to wait for the timeout.
   const cause = mayEnd ? 'other' : 'expiry'
   // SESSION-72: a new leader doesn't know that its predecessor had decided an end.
@@ -270,7 +270,7 @@ function validated(
       ),
     )
   broken.push(...violationsOf(effectInvariants, text, known, actions, after.machines[action.session]!))
-  return { ...after, broken }
+  return { ...withStoppedClock(after, action.session), broken }
 }
 
 function checkRenewal(
@@ -301,7 +301,7 @@ function stateAfter(
   const known = machines[at]
   const isEnding = isOver({ value, connection })
   // The deadline of a closing session no longer matters, so it is normalized to 0.
-  const overdueIn = isEnding ? 0 : overdueAt(expiresAt, phase)
+  const overdueIn = isEnding ? 0 : toHalfTicks(expiresAt - toMs(epoch + phase))
   // `isOrdered`: a closeSession is pending. That ends when it is applied, or when a new leader has lost it.
   const staysOrdered = known?.isOrdered === true && kind !== 'ended' && kind !== 'new leader'
   const isOrdered = staysOrdered || actions.includes('orderCloseSession')
@@ -331,8 +331,21 @@ function tracedSession(known: PlainSession | null) {
   return { value, timeOut, overdueIn, connection }
 }
 
-const overdueAt = (expiresAt: number, phase: number): number =>
-  Math.max(minOverdueIn(phase), toHalfTicks(expiresAt - toMs(epoch + phase)))
+/**
+ * Limits how overdue a session is, after a variant has moved its deadline into the past. That turns the session's clock back, so its
+ * silence shrinks by as much, provided that it still exceeds the timeout.
+ */
+function withStoppedClock(state: SessionState, at: number): SessionState {
+  const known = state.machines[at]!
+  const excess = minOverdueIn(state.phase) - known.overdueIn
+  if (excess <= 0) return state
+  const silence = state.silent[at]! - excess
+  return {
+    ...state,
+    machines: state.machines.with(at, { ...known, overdueIn: known.overdueIn + excess }),
+    silent: silence > known.timeOut ? state.silent.with(at, silence) : state.silent,
+  }
+}
 
 /** Half a tick later. */
 function passed(state: SessionState): SessionState {

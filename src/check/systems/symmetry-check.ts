@@ -22,13 +22,15 @@ type Outcome = Step<Server, Packet, Seen> | null
 const fewServers = 3
 
 /**
- * Wraps a model, so that an asymmetric step throws. @param copy a second instance, which keeps repeated steps out of the coverage
+ * Wraps a model, so that an asymmetric step throws. The spec is symmetric, so only steps that can run the variant's code are repeated.
+ * @param copy a second instance, which keeps repeated steps out of the coverage
+ * @param isAllChanged whether the spec's own steps can call the variant, as they call its quorums
  */
 export function withSymmetryCheck<
   Event extends NamedEvent,
   Known extends World,
   Made extends Network<Server, Event, Packet, Known, Seen, View>,
->(network: Made, copy: Network<Server, Event, Packet, Known, Seen, View>): Made {
+>(network: Made, copy: Network<Server, Event, Packet, Known, Seen, View>, isAllChanged: boolean): Made {
   const { symmetry, processes } = network
   if (symmetry === undefined) return network
   const { local } = symmetry
@@ -36,12 +38,17 @@ export function withSymmetryCheck<
     .permutations()
     .filter((to) => movedBy(to) === 2 || (movedBy(to) > 0 && processes.length <= fewServers))
 
+  let changedCalls = 0
+
   function checkRenamed(
     process: number,
     server: Server,
     event: string,
     isSame: (to: Renaming, renamed: Server) => boolean,
   ): void {
+    const before = changedCalls
+    changedCalls = network.coverage!.changedCalls
+    if (changedCalls === before && !isAllChanged) return
     for (const to of renamings) {
       const renamed = local(server, to)
       // `renamedBy` marks a state whose added variables may hold server ids. It is never merged, so it needs no check.

@@ -62,6 +62,7 @@ const mixing = (
 
 const ensembleSystem: System = {
   name: 'ensemble',
+  undoesRepairs: true,
   never: ofChangingMembers,
   about: 'a leader, its learners, crashes and cut links; an election is one step',
   machines: ['server', 'leader', 'follower'],
@@ -91,6 +92,7 @@ export const refinementSystem: System = {
 
 const broadcastAlone: System = {
   name: 'broadcast',
+  undoesRepairs: true,
   never: ofChangingMembers,
   about:
     'one epoch of a leader and its learners, from every state that earlier epochs can leave on their disks',
@@ -104,6 +106,7 @@ const broadcastAlone: System = {
 
 const reconfigurationSystem: System = {
   name: 'reconfiguration',
+  undoesRepairs: true,
   about: 'an ensemble whose members change: servers join, leave, change roles, and lead without a vote',
   machines: ['server', 'leader', 'follower'],
   bounds: {
@@ -150,6 +153,7 @@ const restorationSystem: System = {
 
 const answersSystem: System = {
   name: 'answers',
+  undoesRepairs: true,
   never: ofChangingMembers,
   about: 'clients of one server or several: their writes, reads and syncs, and each answer',
   machines: ['answers', 'server', 'leader', 'follower'],
@@ -175,6 +179,7 @@ const composedStates = {
 
 const composedSystem: System = {
   name: 'composed',
+  undoesRepairs: true,
   never: ofChangingMembers,
   about: 'the ensemble with elections message by message: all machines of a server together',
   machines: ['election', 'server', 'leader', 'follower'],

@@ -33,7 +33,7 @@ export type BuildNetwork = (bounds: ModelRequest['bounds'], variant: Variant | u
 
 export function mixedNetwork(
   build: BuildNetwork,
-  { upgrade, ...bounds }: ModelRequest['bounds'],
+  { upgrade, partial, ...bounds }: ModelRequest['bounds'],
   variant: Variant | undefined,
 ): AnyNetwork {
   // A variant's own invariants and goals may read variables that the other version lacks.
@@ -50,6 +50,7 @@ export function mixedNetwork(
   const { processes: names, stages, describeOpening } = versions.changed
   const setup = {
     rollout: withoutTree(parseRollout(upgrade)),
+    isPartial: partial === true,
     names,
     voters: Number(bounds['servers']),
     observers: Number(bounds['observers']),

@@ -8,6 +8,8 @@ export type MixedStep = WorldStep<ServerEvent, object>
 
 export interface RolloutSetup {
   readonly rollout: Rollout
+  /** Whether some server stays old, so that all code of the new version runs while the versions differ. */
+  readonly isPartial: boolean
   readonly names: readonly string[]
   readonly voters: number
   readonly observers: number
@@ -27,9 +29,10 @@ export function rolloutSteps(
   world: object,
   views: readonly ServerView[],
 ): readonly MixedStep[] {
-  const { rollout, names, voters, observers } = setup
+  const { rollout, isPartial, names, voters, observers } = setup
   const all = [...names.keys()]
-  const isAllowed = (mix: Mix) => allowsMix(rollout, mix, voters, observers)
+  const isAllowed = (mix: Mix) =>
+    allowsMix(rollout, mix, voters, observers) && !(isPartial && mix.every(Boolean))
   // An installation counts as a fault. Otherwise finishing the upgrade would excuse a hang.
   const usual = { world, crashed: [], cut: [], rules: [], isFault: true }
   if (!isDeployed(views))

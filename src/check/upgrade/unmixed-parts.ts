@@ -1,8 +1,7 @@
 /** Finds the parts of a change that no run has mixed with old servers. An order of upgrades says nothing about them. */
 import type { AnyStateMachine } from 'xstate'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import { isSameValue } from '../../core/machine/same-value.js'
-import { coveredByAll, type CoverageSummary } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import {
   type DefinedTransition,
@@ -15,7 +14,7 @@ import { type ModelOption, runs } from '../model/model-options.js'
 import { findDifferingKeys } from './replicated-parts.js'
 
 /** The ids of the machines in which the versions differ. That includes changes which only the old version has. */
-function differingMachines({ from, ...changed }: Variant): readonly string[] {
+export function differingMachines({ from, ...changed }: Variant): readonly string[] {
   // A request without `evaluate` is served by the machine `service`.
   const ofRequests = findDifferingKeys(from?.requests, changed.requests).map((op) =>
     [from?.requests?.[op], changed.requests?.[op]].some((each) => each && !each.evaluate)
@@ -41,30 +40,23 @@ export function findUnmixedMachines(variant: Variant, models: readonly ModelOpti
 /** A transition of one version, and whether some run took it or behaved differently because of it. */
 type CountedTransition = DefinedTransition & { readonly machine: string; readonly isReached: boolean }
 
-export interface UnreachedTransitions {
-  /** Why these runs can't judge an upgrade; absent if they reached each change. */
-  readonly unmixed?: string
-  /** The number of changed transitions that no run reached, although their changes ran elsewhere. */
-  readonly assumed: number
-  /** Those of them that a model of the check can take, at other bounds. */
-  readonly neverRan: readonly string[]
+/** Why the runs of the model `replicas` can't judge an upgrade; undefined if they have shown each difference of the versions. */
+export function findUnshownPart({ mixed = {} }: CoverageSummary): string | undefined {
+  const part = Object.keys(mixed).find((each) => !mixed[each])
+  return part && `no run of this check has ${part}; add samples that cause one`
 }
 
-/** Compares the transitions of the two versions with those that new servers took in these runs. */
+/**
+ * The transitions that differ between the versions, and that no new server has taken.
+ * @param hasFixedMembers whether the variant rules out a reconfig, as one does that is written for certain servers
+ */
 export function findUnreachedTransitions(
   variant: Variant,
   machines: readonly AnyStateMachine[],
-  covered: readonly CoverageSummary[],
-  models: readonly Pick<ModelOption, 'never'>[],
-): UnreachedTransitions {
-  const { transitions: counts, mixed = {} } = coveredByAll(covered)
-  const unshown = Object.keys(mixed).find((part) => !mixed[part])
-  // No bound lets these models change members, so their verdict is about fixed members anyway.
-  const isExcluded = ({ event, rules }: DefinedTransition): boolean =>
-    models.every(
-      ({ never }) => never?.includes(event) || (never?.includes('RECONFIG') && isOfReconfiguration(rules)),
-    )
-  const unreached = machines
+  { transitions: counts }: CoverageSummary,
+  hasFixedMembers: boolean,
+): readonly string[] {
+  return machines
     .filter(({ id }) => counts.some(({ machine }) => machine === id))
     .flatMap((machine) => {
       const reached = counts.filter((each) => each.machine === machine.id && (each.taken > 0 || each.differs))
@@ -74,81 +66,32 @@ export function findUnreachedTransitions(
           machine: machine.id,
           isReached: reached.some((other) => placeOf(other) === placeOf(each)),
         }))
-      return findUnreached(list(variant.from), list(variant), isExcluded)
+      return findUnreached(list(variant.from), list(variant))
     })
-  const assumed = unreached.flatMap(({ transition, isMixedElsewhere }) =>
-    isMixedElsewhere ? transition : [],
-  )
-  const first = unreached.find(({ isMixedElsewhere }) => !isMixedElsewhere)?.transition
-  return {
-    ...(unshown && { unmixed: `no run of this check has ${unshown}; add samples that cause one` }),
-    ...(first && {
-      unmixed: `no mix of this check reaches the changed transition ${formatTransition(toCount(first))}`,
-    }),
-    assumed: assumed.length,
-    neverRan: assumed.filter((each) => !isExcluded(each)).map((each) => formatTransition(toCount(each))),
-  }
+    .filter((each) => !(hasFixedMembers && isOfReconfiguration(each)))
+    .map(({ guard, ...transition }) => formatTransition({ ...transition, ...(guard && { guard }), taken: 0 }))
 }
 
-const isOfReconfiguration = (rules: readonly string[]): boolean =>
-  rules.length > 0 && rules.every((rule) => rule.startsWith('RECONFIGURATION-'))
+const isOfReconfiguration = ({ event, rules }: DefinedTransition): boolean =>
+  /RECONFIG|ACTIVATE/.test(event) ||
+  (rules.length > 0 && rules.every((rule) => rule.startsWith('RECONFIGURATION-')))
 
-const toCount = ({ guard, ...transition }: CountedTransition) => ({
-  ...transition,
-  ...(guard && { guard }),
-  taken: 0,
-})
-
-/**
- * A new or rewritten transition must be reached itself. A replaced guard or action must run on each event that uses it, in any
- * state, since it doesn't see the state. For a moved or removed transition, its state must get its event.
- * @param isExcluded whether no model can take a transition; its functions may then run on any event
- */
-function findUnreached(
-  before: readonly CountedTransition[],
-  after: readonly CountedTransition[],
-  isExcluded: (transition: DefinedTransition) => boolean,
-) {
-  const reached = after.filter(({ isReached }) => isReached)
-  const changed = after
-    .filter(
-      (each) =>
-        !each.isReached && !before.some((was) => placeOf(was) === placeOf(each) && doTheSame(was, each)),
-    )
-    .map((transition) => {
-      const was = before.find((each) => isWrittenAlike(each, transition))
-      const onEvent = reached.filter(({ event }) => event === transition.event)
-      const users = isExcluded(transition) ? reached : onEvent
-      const isMixedElsewhere =
-        was !== undefined &&
-        (was.turn === transition.turn || onEvent.some(({ source }) => source === transition.source)) &&
-        functionsOf(transition).every((each) => [was, ...users].some((other) => uses(other, each)))
-      return { transition, isMixedElsewhere }
-    })
+/** A transition that is new, or that uses a changed function, must be taken. For a removed one, its state must get its event. */
+function findUnreached(before: readonly CountedTransition[], after: readonly CountedTransition[]) {
+  const isInSameList = (a: DefinedTransition, b: DefinedTransition) =>
+    a.source === b.source && a.event === b.event
+  const changed = after.filter((each) => {
+    const was = before.find((other) => placeOf(other) === placeOf(each))
+    // A role leaves its first state in the step that enters it, so the spec's other transitions of that state never run.
+    const isTransient =
+      was !== undefined && each.source === 'elected' && each.event === 'DISK_ERROR' && leadAlike(was, each)
+    return !each.isReached && !isTransient && !(was && doTheSame(was, each))
+  })
   const removed = before.filter(
     (was) =>
       after.some(({ source }) => source === was.source) &&
       !after.some((each) => placeOf(each) === placeOf(was)) &&
       ![...before, ...after].some((each) => each.isReached && isInSameList(each, was)),
   )
-  return [...changed, ...removed.map((transition) => ({ transition, isMixedElsewhere: false }))]
+  return [...changed, ...removed]
 }
-
-const isInSameList = (a: DefinedTransition, b: DefinedTransition): boolean =>
-  a.source === b.source && a.event === b.event
-
-/** Whether two transitions differ at most in their position, and in the functions behind their names. */
-const isWrittenAlike = (a: DefinedTransition, b: DefinedTransition): boolean =>
-  isInSameList(a, b) &&
-  a.guard === b.guard &&
-  a.definition.reenter === b.definition.reenter &&
-  leadAlike(a, b)
-
-/** The meanings of a transition's guard and actions. */
-const functionsOf = ({ does: [, , guard, actions] }: DefinedTransition): readonly unknown[] => [
-  guard,
-  ...(actions as readonly unknown[]),
-]
-
-const uses = (transition: DefinedTransition, meaning: unknown): boolean =>
-  functionsOf(transition).some((each) => isSameValue(each, meaning))

@@ -1,40 +1,28 @@
-/** Adds to the advice on an upgrade what never ran in a mixed-version ensemble. Correct variants have such code too, so it is no violation. */
+/** Describes the code of a variant that never ran in a mixed-version ensemble. No order of upgrades can be recommended for it. */
 import { joinWords } from '../../base/text/join-words.js'
-import { coveredByAll } from '../coverage/coverage.js'
-import { type MixedRun, namesOrder, type UpgradeAdvice } from './upgrade-advice.js'
 
-const rolloutsOfOneVersion: readonly unknown[] = ['old', 'new', 'offline', 'offline-purged']
-
-/** The lines at which skipped code begins, as `mine.ts:17`. */
-function findSkippedLines(runs: readonly MixedRun[]): readonly string[] {
-  const mixed = runs.filter(({ request }) => !rolloutsOfOneVersion.includes(request.bounds['upgrade']))
-  const { blocks = {} } = coveredByAll(mixed.map(({ result }) => result.covered))
-  const lines = Object.keys(blocks)
-    .filter((place) => !blocks[place])
-    .map((place) => place.replace(/^.*[/\\]/, '').replace(/:\d+$/, ''))
-  return [...new Set(lines)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+export interface SkippedCode {
+  /** The lines at which skipped code begins, as `mine.ts:17 in pack`. */
+  readonly places: readonly string[]
+  /** The number of further such lines, which the author has marked as unreachable. */
+  readonly marked: number
 }
 
-/** @param transitions changed transitions that no run took, although their functions ran in other states */
-export function withUntested(
-  advice: UpgradeAdvice,
-  transitions: readonly string[],
-  runs: readonly MixedRun[],
-): UpgradeAdvice {
-  if (!namesOrder(advice) && advice.verdict !== 'old servers fail') return advice
-  const lines = findSkippedLines(runs)
+/** The reason for `not known`, and what to do about it; undefined if everything ran. @param transitions the changed ones that never ran */
+export function formatUntested({ places }: SkippedCode, transitions: readonly string[]): string | undefined {
   const noun = transitions.length === 1 ? 'transition' : 'transitions'
   const skipped = [
-    ...(lines.length > 0
-      ? [`ran the ${lines.length === 1 ? 'branch' : 'branches'} at ${joinWords(lines)}`]
-      : []),
+    ...(places.length > 0 ? [`ran the code at ${joinWords(places)}`] : []),
     ...(transitions.length > 0 ? [`took the changed ${noun} ${transitions.join('; ')}`] : []),
   ]
-  if (skipped.length === 0) return advice
-  const caveat = `no mixed-version ensemble of this check ${skipped.join(', or ')}`
-  return {
-    ...advice,
-    says: `${advice.says}; but ${caveat}`,
-    sentence: `${advice.sentence} This assumes that some untested code is correct: ${caveat}.`,
-  }
+  if (skipped.length === 0) return undefined
+  const marking =
+    places.length > 0 ? '. If a line can never run, end it with the comment "// unreachable"' : ''
+  return `no mixed-version ensemble of this check ${skipped.join(', or ')}. To get there, raise the bounds, remove flags that limit them, or give clients more values in the variant's field samples${marking}`
 }
+
+/** The assumption that the advice makes about marked lines. */
+export const formatMarked = ({ marked }: SkippedCode): string =>
+  marked === 0
+    ? ''
+    : ` This assumes that ${marked === 1 ? '1 line' : `${marked} lines`} marked as unreachable never ${marked === 1 ? 'runs' : 'run'}.`

@@ -23,6 +23,8 @@ export interface UpgradeAdvice {
   readonly says: string
   /** The advice for release notes. It begins with the verdict, which scripts may look for. */
   readonly sentence?: string
+  /** The rolling upgrade that it recommends, if any. Such advice relies on the runs with mixed versions. */
+  readonly rollout?: Rollout
 }
 
 export interface MixedRun {
@@ -34,16 +36,12 @@ export interface MixedRun {
 /** Runs trials with a rollout, and returns the first that doesn't pass. */
 export type FindObjection = (trials: readonly Trial[], rollout: Rollout) => Promise<MixedRun | undefined>
 
-/** Whether the advice recommends a rolling upgrade, and so relies on the runs with mixed versions. */
-export const namesOrder = ({ verdict }: UpgradeAdvice): boolean =>
-  ['any order', 'no rollback', 'clients last', 'one order'].includes(verdict)
-
 export const formatAdvice = ({ verdict, says }: UpgradeAdvice): string => `${verdict}: ${says}`
 
 /** `ensemble with servers 2, epochs 1`. Bounds that are off, and those that exclude no behaviour, are left out. */
 export function formatPlace({ model, bounds }: ModelRequest): string {
   const shown = Object.entries(bounds).filter(
-    ([name, value]) => value && !['upgrade', 'symmetry'].includes(name),
+    ([name, value]) => value && !['upgrade', 'symmetry', 'partial'].includes(name),
   )
   return `${model} with ${shown.map(([name, value]) => (value === true ? name : `${name} ${value}`)).join(', ')}`
 }
@@ -88,6 +86,7 @@ export async function adviseOn(
   if (forward === undefined)
     return {
       verdict: 'no rollback',
+      rollout: 'forward',
       says: `upgrade in any order, but after a rollback, ${harm}`,
       sentence: 'no rollback is possible, but you can upgrade the servers one at a time, in any order.',
     }
@@ -112,6 +111,7 @@ async function adviseOnClients(
   if (added.length === 0 || !isOfReplicas(broken)) return undefined
   const waiting = (rollback: string, advice: string): UpgradeAdvice => ({
     verdict: 'clients last',
+    rollout: 'gated-forward',
     sentence: `clients last: upgrade all servers, in any order, before clients use ${added.join(' or ')}, and ${advice}.`,
     says: `any order, if clients use ${added.join(' and ')} only after the last upgrade; ${rollback}; before that upgrade, ${formatHarm(broken)}`,
   })
@@ -138,6 +138,7 @@ async function adviseOnOrder(
   const { servers, observers } = broken.request.bounds
   const only = (order: Order, limit = ''): UpgradeAdvice => ({
     verdict: 'one order',
+    rollout: order,
     sentence: `one order is safe${limit && ' if no server fails meanwhile'}: upgrade ${formatOrder(order)}, and don't roll back.`,
     says: `upgrade ${formatOrder(order)}, and don't roll back, or else ${harm}${limit}`,
   })

@@ -1,41 +1,27 @@
 /** Chooses the runs of `zoospec check --upgrade`: the variant's own, those that a restart or a third server needs, and the corners. */
 import type { Variant } from '../../../spec/variants/variant.js'
-import { cornersAround } from '../larger-bounds/corners.js'
 import { featuresToAdd } from '../larger-bounds/demanded-bounds.js'
+import { cornersAround, plans, rangesAround } from '../larger-bounds/model-plans.js'
 import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
-import { combinationsAround } from '../larger-bounds/small-corners.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
 import { replicasOption } from './replicated-parts.js'
+import { fixesLeader, type Rollout } from './rollout.js'
 
 /** A run without its bound `upgrade`. */
 export interface Trial {
   readonly request: ModelRequest
-  /** Whether the bounds are so large that it takes only random walks. */
-  readonly isWalk: boolean
-  /** Whether only its first states are explored. */
-  readonly isCorner?: boolean
-  /** Whether it may be a small corner. Earlier ones can make it needless. */
-  readonly isSmall?: boolean
+  /** Absent if all states are explored. Otherwise the run is a probe of this kind, and the bounds of a `range` are its highest. */
+  readonly method?: 'walks' | 'states' | 'range'
 }
 
 export const isOfReplicas = ({ request }: Pick<Trial, 'request'>): boolean =>
   request.model === replicasOption.name
 
-/** The least bounds in which a server that has served restarts, and a leader is elected again. */
-const forRestart: Readonly<Record<string, Bounds>> = {
-  ensemble: { crashes: 1, epochs: 2 },
-  broadcast: { crashes: 1 },
-  election: { crashes: 1, rounds: 2, epochs: 1 },
-  composed: { crashes: 1, rounds: 2 },
-  reconfiguration: { crashes: 1, epochs: 1 },
-  answers: { crashes: 1, epochs: 1 },
-}
-
 const noFaults = { crashes: 0, partitions: 0, silences: 0, errors: 0, handovers: 0 }
 
 /** Whether a variant is written for certain servers, so that their number must stay. */
-const namesServers = ({ quorums, from, bounds }: Variant): boolean =>
+export const namesServers = ({ quorums, from, bounds }: Variant): boolean =>
   (quorums ?? from?.quorums) !== undefined || bounds['symmetry'] === false
 
 /** Changes those bounds that the request's model has. */
@@ -45,6 +31,13 @@ export const withBounds = (request: ModelRequest, changes: Bounds): ModelRequest
     Object.entries(request.bounds).map(([name, value]) => [name, changes[name] ?? value]),
   ),
 })
+
+export function withRollout(request: ModelRequest, upgrade: Rollout): ModelRequest {
+  const { bounds } = withBounds(request, { lagging: false, ...(fixesLeader(upgrade) && { symmetry: false }) })
+  return { ...request, bounds: { ...bounds, upgrade } }
+}
+
+const walkedTrial = (request: ModelRequest): Trial => ({ request, method: 'walks' })
 
 /**
  * Two servers show most mistakes. With symmetry either of them could win a tie, which would hide that the other can't lead.
@@ -61,7 +54,7 @@ const smallRequest = (request: ModelRequest, variant: Variant): ModelRequest =>
 
 /** The runs of a default check. One without faults comes first, so that a plain mistake gets a plain counterexample. */
 export function smallTrials(request: ModelRequest, variant: Variant): readonly Trial[] {
-  const small = { request: smallRequest(request, variant), isWalk: false }
+  const small = { request: smallRequest(request, variant) }
   return distinctTrials([...withoutFailover(small), small])
 }
 
@@ -87,18 +80,18 @@ export function planTrials(
 ): readonly Trial[] {
   const keeping = (own: ModelRequest, other: ModelRequest) => withFlagged(own, other, flagged)
   const main = requests[0]!
-  const restart = raise(smallRequest(main, variant), forRestart[main.model]!)
+  const restart = raise(smallRequest(main, variant), plans[main.model]!.restart!)
   const small = smallTrials(main, variant).map(({ request }) => request)
   const forwarding = raise(small[0]!, { forwarded: 1 })
   // One voter without faults leaves few enough states for an observer.
   const observed = (namesServers(variant) || flagged.includes('servers') ? [] : [forwarding])
-    .flatMap((request) => withoutFailover({ request, isWalk: false }))
+    .flatMap((request) => withoutFailover({ request }))
     .map(({ request }) => withBounds(raise(request, { observers: 1 }), { servers: 1 }))
   const explored = [...small, forwarding, restart, ...observed].map((request) => keeping(main, request))
   const cheap = explored.filter(({ bounds }) => Number(bounds['servers']) <= 2)
   const walked = requests.map((request) => {
     const more = {
-      ...forRestart[request.model],
+      ...plans[request.model]?.restart,
       crashes: 2,
       transactions: 2,
       forwarded: 1,
@@ -108,9 +101,9 @@ export function planTrials(
     return withBounds(keeping(request, raise(request, more)), { symmetry: false })
   })
   return distinctTrials([
-    ...cheap.map((request) => ({ request, isWalk: false })),
-    ...(hasWalks ? walked : []).map((request) => ({ request, isWalk: true })),
-    ...[...explored, ...requests].map((request) => ({ request, isWalk: false })),
+    ...cheap.map((request) => ({ request })),
+    ...(hasWalks ? walked : []).map(walkedTrial),
+    ...[...explored, ...requests].map((request) => ({ request })),
     ...(hasWalks ? requests : []).flatMap((request, at) =>
       cornerTrials(
         request,
@@ -122,7 +115,7 @@ export function planTrials(
   ])
 }
 
-/** Walks in each corner and with each feature that is off, then the states of the shallow and the small corners. @param walked the bounds that get the features */
+/** Walks in each corner and with each feature that is off, then all bounds of the ranges that fit, and the first states of some corners. @param walked the bounds that get the features */
 function cornerTrials(
   own: ModelRequest,
   walked: ModelRequest,
@@ -130,34 +123,26 @@ function cornerTrials(
   fixed: readonly string[],
 ): readonly Trial[] {
   const at = (bounds: Bounds) => withBounds(withFlagged(own, { ...own, bounds }, fixed), { symmetry: false })
-  const corners = cornersAround(own.bounds, model).map(({ bounds, isShallow }) => ({
-    request: at(bounds),
-    isShallow,
-  }))
+  const corners = cornersAround(own.bounds, model)
   // A user who has ruled out crashes asks about an upgrade without a failover.
   const isWanted = (bounds: Bounds) =>
     walked.bounds['crashes'] !== 0 ||
     Object.keys(noFaults).every((name) => bounds[name] === walked.bounds[name])
   const features = featuresToAdd(walked.bounds, model).filter(isWanted).map(at)
   return [
-    ...[...corners.map(({ request }) => request), ...features].map((request) => ({ request, isWalk: true })),
+    ...[...corners.map(({ bounds }) => at(bounds)), ...features].map(walkedTrial),
+    ...rangesAround(own.bounds, model).map(({ to }): Trial => ({ request: at(to), method: 'range' })),
     ...corners
-      .filter(({ isShallow }) => isShallow)
-      .map(({ request }) => ({ request, isWalk: false, isCorner: true })),
-    ...combinationsAround(own.bounds, model).map((bounds) => ({
-      request: at(bounds),
-      isWalk: false,
-      isCorner: true,
-      isSmall: true,
-    })),
+      .filter(({ also }) => also === 'first states')
+      .map(({ bounds }): Trial => ({ request: at(bounds), method: 'states' })),
   ]
 }
 
 /** Drops the trials that repeat an earlier one. */
 export function distinctTrials(trials: readonly Trial[]): readonly Trial[] {
   const keys = trials.map(
-    ({ request: { model, bounds }, isWalk, isSmall = false }) =>
-      model + keyOfBounds({ ...bounds, isWalk, isSmall, symmetry: false }),
+    ({ request: { model, bounds }, method = 'all' }) =>
+      model + keyOfBounds({ ...bounds, method, symmetry: false }),
   )
   const firsts = new Map(keys.map((key, at) => [key, at] as const).toReversed())
   return trials.filter((_, at) => firsts.get(keys[at]!) === at)

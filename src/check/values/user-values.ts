@@ -1,10 +1,11 @@
 /**
  * Converts the values of a user's model to the plain data that the checker stores, and back. A Set, a Map and a bigint become
- * tagged objects. Their order is kept, because a model may depend on it, as on that of an array.
+ * tagged objects. Their order is kept, because a model may depend on it, as on that of an array. A state also keeps the order of
+ * each object's keys, in a further field, because the checker's hash ignores it.
  */
 import { type Fields, isFields } from './canonical.js'
 
-const [setTag, mapTag, bigintTag] = [' set', ' map', ' bigint']
+const [setTag, mapTag, bigintTag, keysTag] = [' set', ' map', ' bigint', ' keys']
 
 /** Thrown for a value that can't be stored. Its message describes the value. */
 export class UnsupportedValue extends Error {}
@@ -13,15 +14,29 @@ const hasPlainPrototype = (value: object): boolean =>
   [Object.prototype, null].includes(Object.getPrototypeOf(value) as object | null)
 
 /** Returns frozen plain data. Parts that are plain already keep their identity. */
-export function toPlain(value: unknown): unknown {
+export const toPlain = (value: unknown): unknown => plainOf(value, toPlain)
+
+/** Like {@link toPlain}, but objects whose keys differ in their order stay different. */
+export function toPlainState(value: unknown): unknown {
+  const known = isFields(value) && opened.get(value)
+  if (known) return known
+  const plain = plainOf(value, toPlainState)
+  if (!isFields(value) || !hasPlainPrototype(value)) return plain
+  return Object.freeze({ ...(plain as Fields), [keysTag]: JSON.stringify(Object.keys(value)) })
+}
+
+/** The stored form of each object that {@link fromPlain} has made. A step leaves most of them unchanged. */
+const opened = new WeakMap<object, Fields>()
+
+function plainOf(value: unknown, convert: (part: unknown) => unknown): unknown {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value
   if (typeof value === 'number' && Number.isFinite(value)) return value
   if (typeof value === 'bigint') return { [bigintTag]: String(value) }
-  if (value instanceof Set) return { [setTag]: toPlain([...value]) }
-  if (value instanceof Map) return { [mapTag]: toPlain([...value]) }
+  if (value instanceof Set) return { [setTag]: convert([...value]) }
+  if (value instanceof Map) return { [mapTag]: convert([...value]) }
   if (typeof value !== 'object' || !(Array.isArray(value) || hasPlainPrototype(value)))
     throw new UnsupportedValue(describeValue(value))
-  return mapParts(value, toPlain)
+  return mapParts(value, convert)
 }
 
 /** The inverse of {@link toPlain}. Any change of the result throws. */
@@ -31,7 +46,11 @@ export function fromPlain(value: unknown): unknown {
   if (bigintTag in fields) return BigInt(fields[bigintTag] as string)
   if (setTag in fields) return readOnly(new Set(fromPlain(fields[setTag]) as unknown[]))
   if (mapTag in fields) return readOnly(new Map(fromPlain(fields[mapTag]) as [unknown, unknown][]))
-  return mapParts(value, fromPlain)
+  if (!(keysTag in fields)) return mapParts(value, fromPlain)
+  const keys = JSON.parse(fields[keysTag] as string) as readonly string[]
+  const ordered = Object.freeze(Object.fromEntries(keys.map((key) => [key, fromPlain(fields[key])])))
+  opened.set(ordered, fields)
+  return ordered
 }
 
 /** Converts the items of an array, or the fields of an object, and freezes the result. It is a copy only if a part has changed. */
@@ -70,3 +89,15 @@ export function describeValue(value: unknown): string {
   if (!isFields(value)) return String(value)
   return hasPlainPrototype(value) ? 'an object' : `an instance of ${value.constructor.name}`
 }
+
+/** A value in a counterexample. */
+export function toText(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (Array.isArray(value) || value instanceof Set) return `[${[...value].map(toText).join(', ')}]`
+  return `{${entriesOf(value)
+    .map(([name, each]) => `${name}: ${toText(each)}`)
+    .join(', ')}}`
+}
+
+export const entriesOf = (value: object): readonly (readonly [string, unknown])[] =>
+  value instanceof Map ? [...value].map(([key, each]) => [toText(key), each]) : Object.entries(value)

@@ -4,7 +4,7 @@ import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { isSameValue } from '../../core/machine/same-value.js'
-import { transitionsOf, doTheSame, placeOf, statesOf } from '../coverage/transitions-of.js'
+import { statesOf, transitionsApart, transitionsOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
 
 /** Whether a model never brings about any event whose handling the variant changes. */
@@ -28,15 +28,8 @@ export function changedEvents(variant: Variant): readonly string[] | null {
 }
 
 /** Events of transitions that only one of two machines has. */
-export function eventsApart(one: AnyStateMachine, other: AnyStateMachine): readonly string[] {
-  if (one === other) return []
-  const [before, after] = [transitionsOf(one), transitionsOf(other)]
-  const isIn = (list: typeof before, each: (typeof before)[number]): boolean =>
-    list.some((other) => placeOf(other) === placeOf(each) && doTheSame(other, each))
-  return [...before.filter((each) => !isIn(after, each)), ...after.filter((each) => !isIn(before, each))].map(
-    ({ event }) => event,
-  )
-}
+export const eventsApart = (one: AnyStateMachine, other: AnyStateMachine): readonly string[] =>
+  transitionsApart(one, other).map(({ event }) => event)
 
 /** A comparable text of a machine's timeout transitions (GIVE_UP): source, guard and target, without their actions. */
 const timeoutsOf = (machine: AnyStateMachine): string =>

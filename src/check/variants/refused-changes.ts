@@ -1,6 +1,9 @@
 /** Rejects a user's change of a machine if the checker's models can't run it, and names the alternative. `variant-file.ts` calls it. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { compilePure } from '../../core/machine/compile-pure.js'
+import { otherFields } from '../../../spec/notation/added-fields.js'
+import { addedToService } from '../../../spec/service/added-to-service.js'
+import type { Service } from '../../../spec/service/service-state.js'
+import { compilePure, firstContext } from '../../core/machine/compile-pure.js'
 import { withOneState } from '../../core/machine/compile-steady.js'
 import { isSameValue } from '../../core/machine/same-value.js'
 import { CompileError, leavesOf } from '../../core/machine/structure.js'
@@ -61,7 +64,7 @@ function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string |
   const isOfWatches = made.id === 'watcher' || made.id === 'watches'
   const once = isOfWatches ? entered.filter(({ type }) => type !== 'atomic') : entered
   const changes = {
-    context: !isOfWatches && !isSameValue(made.config.context, machine.config.context),
+    context: !isOfWatches && !isSameValue(contextOf(made), contextOf(machine)),
     initial: before.some(({ id }) => !now.some((node) => node.id === id)),
     entry: once.some(({ entry }) => entry.length > 0),
   }
@@ -69,6 +72,13 @@ function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string |
   return key === undefined
     ? null
     : `machine ${made.id}: its model makes the first state, so \`${key}\` would have no effect there; ${advice} instead`
+}
+
+/** The models of the service take the first values of a variant's variables from the machine, and make all others. */
+function contextOf(machine: AnyStateMachine): unknown {
+  if (machine.id !== 'service') return machine.config.context
+  const service = firstContext(machine, undefined) as Service
+  return otherFields(service, Object.keys(addedToService(service)))
 }
 
 /** The states that a machine enters at its start. */

@@ -6,6 +6,7 @@ import { varied } from '../../../spec/variants/variant.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
+import { type CheckedModel, ModelChecks } from '../../check/io/check-models.js'
 import { engine, type Engine } from '../../check/io/engine.js'
 import { loadRecipeMachine, rejectUnreadBounds } from '../../check/io/model-file.js'
 import { findSlips } from '../../check/io/variant-slips.js'
@@ -17,16 +18,16 @@ import { parseArguments } from '../arguments/syntax.js'
 import { partOf } from '../part/part-flags.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
+import { checkApache } from './check-apache.js'
 import { clusterEngine, clusterPlan, helpCluster } from './check-cluster.js'
 import { type CheckedPlan, checkPart } from './check-part.js'
 import { planChecks, type CheckPlan } from './check-plan.js'
-import { proofCodeOf } from './check-proof.js'
+import { printingListener } from './check-listener.js'
 import { checkSyntax } from './check-syntax.js'
 import { checkUpgrade } from './check-upgrade.js'
 import { refuseIgnoredFlags } from './ignored-flags.js'
 import { formatVerdict, showTotal } from './last-lines.js'
 import { adviseOnReplaces } from './missing-replaces.js'
-import { ModelChecks } from './model-checks.js'
 import { ShownRuns } from './shown-runs.js'
 import type { PlanReport } from './write-report.js'
 
@@ -103,7 +104,8 @@ async function checkPlan(
   signal: AbortSignal,
 ): Promise<CheckedPlan & Pick<PlanReport, 'verdict' | 'missing'>> {
   const began = performance.now()
-  const checked = await new ModelChecks(on, plan, shown, output, signal).checkAll()
+  const listener = printingListener(plan, shown, output, signal)
+  const checked = await new ModelChecks(on, plan, listener, signal).checkAll().finally(() => listener.clear())
   const results = checked.map(({ result }) => result)
   const isRefuted = results.some(({ violations }) => violations.length > 0)
   const planned = [...plan.requests, ...(plan.remaining ?? [])]
@@ -118,15 +120,39 @@ async function checkPlan(
     if (advice !== undefined) output.write(`${wrapWords(advice, output.look.width).join('\n')}\n`)
   }
   if (!plan.json) showTotal({ ...plan, requests }, results, (performance.now() - began) / 1000, output)
+  const { says: protocol, broken } =
+    (await checkApache(on, plan, { checked, code }, shown, output, signal)) ?? {}
+  if (broken !== undefined) {
+    const { verdict } = broken.result
+    shown.flush(verdict)
+    return { checked: [...checked, broken], code: exitCodeOf([verdict]), missing, verdict, protocol }
+  }
+  if (code === 0 && signal.aborted && protocol !== undefined)
+    return { checked, code: exitCodeOf(['unfinished']), missing, verdict: 'unfinished', protocol }
   // A change that only serves old servers shows no difference without them.
   if (plan.upgrade && (code === 0 || verdict === 'not exercised')) {
     const mixed = await checkUpgrade(on, plan, shown, output, signal)
     shown.flush(mixed.verdict)
-    return { checked, missing, ...mixed, code: exitCodeOf([mixed.verdict]) }
+    const scope =
+      protocol && `mixed versions ran only on zoospec's protocol. The check of new servers alone ${protocol}`
+    return { checked, missing, protocol: scope, ...mixed, code: exitCodeOf([mixed.verdict]) }
   }
   if (plan.upgrade)
     output.aside.write('no upgrade was checked: the variant must first hold without old servers\n')
-  return { checked, code: code === 0 ? proofCodeOf(plan, checked, output) : code, missing, verdict }
+  return { checked, code: code === 0 ? proofCodeOf(plan, checked, output) : code, missing, verdict, protocol }
+}
+
+/** The exit code of `--proof`: 0 if the machines stay within the proof and a variant's change was exercised, otherwise 3. */
+function proofCodeOf(
+  { proof, variant, json }: CheckPlan,
+  models: readonly CheckedModel[],
+  output: Output,
+): number {
+  if (!proof) return 0
+  const isTested = variant === undefined || models.some(({ result }) => result.covered.exercised === true)
+  if (!isTested && !json) output.write('--proof: the variant differs from the spec in no explored state\n')
+  const verdicts = models.flatMap((each) => each.proof?.verdict ?? [])
+  return isTested && verdicts.length > 0 && verdicts.every((each) => each === 'within') ? 0 : 3
 }
 
 /** For each request, the machines of its model that the variant changes. */

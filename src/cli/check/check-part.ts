@@ -4,12 +4,10 @@ import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
 import { formatTransition } from '../../check/coverage/format-transition.js'
-import type { CheckResult } from '../../check/engine/check-result.js'
 import { worstOf } from '../../check/engine/verdict.js'
+import type { CheckedModel } from '../../check/io/check-models.js'
 import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
-import type { ModelRequest } from '../../check/model/counterexample.js'
 import { keyOf } from '../../check/model/findings.js'
-import type { ProofComparison } from '../../check/proof/within-proof.js'
 import type { UpgradeAdvice } from '../../check/upgrade/upgrade-advice.js'
 import type { Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
@@ -17,22 +15,12 @@ import type { Output } from '../terminal/output.js'
 import type { CheckPlan } from './check-plan.js'
 import type { CheckFlags } from './check-syntax.js'
 
-/** The result for a model, and the scenarios of its counterexamples. */
-export interface CheckedModel {
-  readonly request: ModelRequest
-  readonly result: CheckResult
-  readonly kept: readonly string[]
-  /** The flags that repeat a violation beyond the variant's bounds. */
-  readonly repeat?: string | undefined
-  /** Larger bounds at which a variant that was not exercised differs from the spec. */
-  readonly differsAt?: ModelRequest['bounds'] | undefined
-  readonly proof?: ProofComparison | undefined
-}
-
 export interface CheckedPlan {
   readonly checked: readonly CheckedModel[]
   readonly code: number
   readonly advice?: UpgradeAdvice
+  /** What the verdict means for Apache's protocol. */
+  readonly protocol?: string | undefined
 }
 
 /** @param run checks a plan, and prints its results @returns the exit code */

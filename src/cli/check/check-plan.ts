@@ -2,10 +2,9 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join, parse } from 'node:path'
-import type { Variant } from '../../../spec/variants/variant.js'
 import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { decodeText } from '../../base/text/decode-text.js'
-import type { CheckOptions } from '../../check/io/engine.js'
+import type { PlannedCheck } from '../../check/io/planned-check.js'
 import { smallestFirst } from '../../check/larger-bounds/state-growth.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { isFinalPass } from '../../check/model/final-pass.js'
@@ -24,31 +23,11 @@ import {
   replicasRequests,
 } from './model-requests.js'
 
-export interface CheckPlan {
-  /** The models to check, each with its bounds: limits such as the number of servers or crashes. */
-  readonly requests: readonly ModelRequest[]
-  /** Further models, checked if the variant passes `requests`. They are not tried at larger bounds. */
-  readonly remaining?: readonly ModelRequest[]
-  readonly variant?: Variant
-  readonly options: CheckOptions
+export interface CheckPlan extends PlannedCheck {
   readonly out: string | undefined
   readonly json: boolean
   /** Whether every model prints its entire summary, and a counterexample every value. */
   readonly verbose: boolean
-  /** The time limit of `--raise-bounds`; absent without it. */
-  readonly minutes?: number
-  /** Whether a variant is also tried at larger bounds. */
-  readonly beyond: boolean
-  /** `--proof`: the check fails unless the machines refine the proved abstract protocol of `spec/proof`. */
-  readonly proof: boolean
-  /** Present with `--upgrade`. Its runs keep the bounds that `flagged` names. `replicas` are those of the replicated tree. */
-  readonly upgrade?: {
-    readonly flagged: readonly string[]
-    readonly hasWalks: boolean
-    readonly replicas: readonly ModelRequest[]
-  }
-  /** Whether other processes share the work. */
-  readonly isShared: boolean
   /** Whether counterexamples show every step. */
   readonly all: boolean
 }
@@ -108,6 +87,7 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
     ...(isUpgrade && {
       upgrade: { flagged: [...flags.given.keys()], hasWalks: !flags['no-beyond'], replicas },
     }),
+    apache: !flags['no-apache'],
     proof: flags.proof,
     isShared: flags.shard !== undefined,
     all: flags.all,

@@ -34,6 +34,9 @@ const own = {
     'Search less or more',
     flag.toggle('check a variant only within its own bounds, and skip the larger ones'),
   ),
+  'no-apache': flag.toggle(
+    "check a change of the broadcast only on zoospec's protocol, and skip the run on Apache's",
+  ),
   proof: flag.toggle(
     'exit with 3 unless the protocol that zoospec prove has proved safe allows every explored step, also at larger bounds',
   ),
@@ -137,6 +140,7 @@ comparison that --proof asks for didn't pass.`,
         excludes: ['walk', 'depth', 'states', 'checkpoint', 'cluster', 'shard'],
         message: "--proof explores every state in one run; it can't be combined with {other}",
       },
+      { flag: 'no-apache', needs: 'variant' },
       { flag: 'upgrade', needs: 'variant', message: '--upgrade needs --variant FILE: the new version' },
       { flag: 'upgrade', excludes: ['walk', 'proof', 'checkpoint', 'cluster', 'shard', 'raise-bounds'] },
       { flag: 'cluster', excludes: ['walk', 'workers', 'raise-bounds', 'resume', 'report'] },

@@ -1,18 +1,12 @@
-/** `zoospec check --upgrade`, and the line `upgrade` of a default check: a variant beside servers of the old version. */
+/** `zoospec check --upgrade`: a variant beside servers of the old version. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { amount } from '../../base/text/format-numbers.js'
-import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
 import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Engine } from '../../check/io/engine.js'
-import { oneThread } from '../../check/io/prober.js'
-import { formatSmallCorners } from '../../check/larger-bounds/format-larger-bounds.js'
-import {
-  findLargest,
-  isDecided,
-  type SmallRun,
-  smallStates,
-} from '../../check/larger-bounds/small-corners.js'
+import { reachChanges } from '../../check/io/reach-changes.js'
+import { passes, runTrials } from '../../check/io/run-trials.js'
+import { mixableIn } from '../../check/io/sample-upgrade.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { changedMachines, ownChecks } from '../../check/model/model-options.js'
 import { describeRequest } from '../../check/report/bounds-in-words.js'
@@ -20,95 +14,23 @@ import { formatBounds } from '../../check/report/format-counterexample.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { rulesOfOneOrder } from '../../check/upgrade/mixed-checks.js'
 import { findOwnRequests, findShortRun, replicasOption } from '../../check/upgrade/replicated-parts.js'
-import { fixesLeader, type Rollout } from '../../check/upgrade/rollout.js'
-import { findUnmixedMachines, findUnreachedTransitions } from '../../check/upgrade/unmixed-parts.js'
-import { withUntested } from '../../check/upgrade/untested-code.js'
+import { findUnmixedMachines } from '../../check/upgrade/unmixed-parts.js'
+import { planReachingRuns } from '../../check/upgrade/reaching-runs.js'
 import {
   adviseOn,
   type FindObjection,
   formatHarm,
   formatPlace,
   type MixedRun,
-  namesOrder,
   type UpgradeAdvice,
 } from '../../check/upgrade/upgrade-advice.js'
-import {
-  isOfReplicas,
-  planTrials,
-  smallTrials,
-  type Trial,
-  withBounds,
-} from '../../check/upgrade/upgrade-trials.js'
-import { specMachines } from '../../check/variants/spec-machines.js'
+import { isOfReplicas, namesServers, planTrials, type Trial } from '../../check/upgrade/upgrade-trials.js'
 import type { Output } from '../terminal/output.js'
 import type { CheckPlan } from './check-plan.js'
 import type { ShownRuns } from './shown-runs.js'
 
-/** The limit of a default check's run, which adds only seconds. */
-const sampleStates = 50_000
-const corner = { ...oneThread, states: smallStates }
-const walks = { ...oneThread, walk: true, states: 12_000 }
-
 const aboutPackets =
   'a server treats an unknown packet as Apache does: it closes a handshake, exits where DIFF, TRUNC or SNAP is due, and ignores it later'
-
-const passes = ({ verdict }: CheckResult): boolean =>
-  ['holds', 'not exercised', 'found nothing'].includes(verdict)
-
-function withRollout(request: ModelRequest, upgrade: Rollout): ModelRequest {
-  const { bounds } = withBounds(request, { lagging: false, ...(fixesLeader(upgrade) && { symmetry: false }) })
-  return { ...request, bounds: { ...bounds, upgrade } }
-}
-
-/** The plan's runs whose models can mix versions. */
-const mixableIn = ({ requests }: CheckPlan, { models }: Engine): readonly ModelRequest[] =>
-  requests.filter(
-    ({ model, bounds }) => models.find(({ name }) => name === model)?.mixes && !('goal' in bounds),
-  )
-
-/** The line of a default check; undefined for any run but the first, and for a variant that can't be mixed. */
-export async function sampleUpgrade(
-  on: Engine,
-  plan: CheckPlan,
-  request: ModelRequest,
-  signal: AbortSignal,
-): Promise<UpgradeAdvice | undefined> {
-  const { variant, upgrade, isShared } = plan
-  if (variant === undefined || upgrade || isShared || changedMachines(variant).length === 0) return undefined
-  if (request.model !== mixableIn(plan, on)[0]?.model || 'goal' in request.bounds) return undefined
-  let advice: UpgradeAdvice | undefined
-  for (const trial of smallTrials(request, variant)) {
-    const small = withRollout(trial.request, true)
-    advice = describeSample(
-      small,
-      await on.runCheck(small, { ...oneThread, states: sampleStates }, () => {}, signal),
-    )
-    if (advice.verdict === 'violated') return advice
-  }
-  const unmixed = findUnmixedMachines(
-    variant,
-    on.models.filter(({ name }) => name === request.model),
-  )
-  return unmixed === undefined ? advice : { verdict: 'not known', says: unmixed }
-}
-
-function describeSample(small: ModelRequest, result: CheckResult): UpgradeAdvice {
-  const where = `${small.bounds['servers']} servers of old and new versions`
-  if (result.violations.length > 0)
-    return {
-      verdict: result.verdict === 'failed' ? 'not known' : 'violated',
-      says: `with ${where}, ${formatHarm({ request: small, result })}; --upgrade shows the steps`,
-      ...(result.verdict === 'violated' && {
-        sentence: `old and new servers together violate ${result.violations[0]!.violation.rule}; --upgrade shows the steps`,
-      }),
-    }
-  const seen = `no ${result.verdict === 'not exercised' ? 'difference' : 'violation'} in ${result.exhausted ? 'all' : 'the first'} ${amount(result.distinct)} states`
-  return {
-    verdict: result.verdict === 'holds' ? 'holds' : 'not known',
-    says: `${seen} of ${where}; --upgrade explores more`,
-    ...(result.verdict === 'holds' && { sentence: `no violation with ${where}; --upgrade explores more` }),
-  }
-}
 
 export interface CheckedUpgrade {
   readonly verdict: Verdict
@@ -141,7 +63,7 @@ export async function checkUpgrade(
     )
   const done: MixedRun[] = []
   const find = objectionFinder(besideSpec(on), plan, output, signal, done)
-  const onTree = replicas.map((request) => ({ request, isWalk: false }))
+  const onTree = replicas.map((request) => ({ request }))
   const repaired = await findRepairedReplay(onTree, variant, find)
   const trials = [
     ...onTree.map((trial) =>
@@ -153,34 +75,53 @@ export async function checkUpgrade(
   const everyMix = done.filter(({ request }) => request.bounds['upgrade'] === true)
   // The tree's runs can't show that a change of the broadcast is exercised.
   const main = everyMix.filter((run) => requests.length === 0 || !isOfReplicas(run))
-  const decisive = broken ?? repaired ?? main.find(({ result }) => result.verdict === 'holds') ?? main[0]!
-  const findUnreached = () =>
-    findUnreachedTransitions(
-      variant,
-      specMachines,
-      done.map((run) => run.result.covered),
-      models.length > 0 ? models : [{ never: [] }],
-    )
+  let decisive = broken ?? repaired ?? main.find(({ result }) => result.verdict === 'holds') ?? main[0]!
+  const line = progressLine(output.aside, () => performance.now())
+
+  /** Keeps the advice only if the entire change has run in mixed-version ensembles. */
+  async function confirm(advice: UpgradeAdvice, verdict: Verdict, harm = ''): Promise<CheckedUpgrade> {
+    const withdraw = (reason: string) => open(reason + harm, verdict === 'holds' ? 'unfinished' : verdict)
+    const missing = unmixed ?? findShortRun(variant, replicas)
+    if (missing) return withdraw(missing)
+    const reach = await reachChanges(variant, {
+      on: besideSpec(on),
+      file: plan.requests[0]!.variant!,
+      runs: planReachingRuns(variant, requests, advice.rollout ?? true, plan.upgrade!.flagged, on.models),
+      // A server of the model `replicas` can't tell the other's version, so its code is the same in each mix.
+      earlier: done
+        .filter(
+          (run) => isOfReplicas(run) && !/^(old|new|offline)/.test(String(run.request.bounds['upgrade'])),
+        )
+        .map(({ result }) => result.covered),
+      onRun: (request) => line.say('every part of the change', describeRequest(request)),
+      signal,
+    })
+    line.clear()
+    if (reach.kind === 'incomplete') return withdraw(reach.reason)
+    if (reach.kind === 'complete')
+      return { verdict, advice: { ...advice, sentence: advice.sentence + reach.assumption } }
+    const isFirstViolation = verdict === 'holds' && reach.run.result.verdict === 'violated'
+    decisive = reach.run
+    // A stricter rollout may avoid it.
+    if (isFirstViolation) return decide()
+    return open(`in some mix, ${formatHarm(decisive)}`, decisive.result.verdict)
+  }
 
   async function decide(): Promise<CheckedUpgrade> {
     const { result } = decisive
-    const findUnmixed = () => unmixed ?? findShortRun(variant, replicas) ?? findUnreached().unmixed
     if (decisive === repaired) {
-      const [missing, alone] = [findUnmixed(), `with old servers alone, ${formatHarm(repaired)}`]
+      const alone = `with old servers alone, ${formatHarm(repaired)}`
       const says = `upgrade in any order, but compare the trees afterwards: ${alone}`
       const sentence =
         'old servers fail to replay some snapshots, so upgrade in any order, and compare the trees afterwards.'
-      return missing
-        ? open(`${missing}, and ${alone}`, 'violated')
-        : { verdict: 'violated', advice: { verdict: 'old servers fail', says, sentence } }
+      return confirm({ verdict: 'old servers fail', says, sentence }, 'violated', `. Besides, ${alone}`)
     }
     if (result.verdict === 'violated') {
-      const withdraw = (part: string) => open(`${part}, and in some mix, ${formatHarm(decisive)}`, 'violated')
+      const harm = `. Besides, in some mix, ${formatHarm(decisive)}`
       // Even after a stop of all servers, an unmixed machine may fail on the old disks.
-      if (unmixed !== undefined) return withdraw(unmixed)
+      if (unmixed !== undefined) return open(unmixed + harm, 'violated')
       const advice = await adviseOn(decisive, trials, variant, find)
-      const missing = namesOrder(advice) ? findUnmixed() : undefined
-      return missing ? withdraw(missing) : { verdict: 'violated', advice }
+      return advice.rollout ? confirm(advice, 'violated', harm) : { verdict: 'violated', advice }
     }
     if (result.verdict === 'not exercised')
       return open('the variant differs from the spec in no explored mix', result.verdict)
@@ -190,13 +131,14 @@ export async function checkUpgrade(
       .reduce((a, b) => (b.result.distinct > a.result.distinct ? b : a))
     const restarts = requests.length === 0 || trials.some(({ request }) => request.bounds['crashes'])
     const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}${formatRefused(variant)}`
-    const missing = findUnmixed()
     const sentence = `any order is safe: upgrade the servers one at a time${restarts ? ', and roll them back if you need to' : ''}${formatRefused(variant)}.`
-    return missing ? open(missing) : { verdict: 'holds', advice: { verdict: 'any order', says, sentence } }
+    return confirm({ verdict: 'any order', says, sentence }, 'holds')
   }
 
-  const decided = await decide()
-  for (const { request, result } of everyMix.filter((each) => each !== decisive && !each.trial.isSmall))
+  const checked = await decide()
+  for (const { request, result } of everyMix.filter(
+    (each) => each !== decisive && each.trial.method !== 'range',
+  ))
     if (plan.json) await shown.show(request, result, {})
     else shown.add(request, result)
   const own = [variant, variant.from].flatMap((each) =>
@@ -205,13 +147,9 @@ export async function checkUpgrade(
       : [],
   )
   const notJudged = [...new Set([...own, ...rulesOfOneOrder(variant)])]
-  const { assumed, neverRan } = findUnreached()
-  const checked = { ...decided, advice: withUntested(decided.advice, neverRan, done) }
   const assumes =
     [
-      ...(assumed > 0 && namesOrder(checked.advice)
-        ? [`changed transitions that no mix reaches (${assumed}) are as safe as the same change elsewhere`]
-        : []),
+      ...(requests.length > 0 && namesServers(variant) ? ['the members never change'] : []),
       ...(repaired ? ['a mix may fail at a restart in the same way as old servers do on their own'] : []),
       ...(replicas.length > 0 ? [replicasOption.assumes] : []),
       ...(requests.length > 0 ? [aboutPackets] : []),
@@ -255,47 +193,20 @@ function objectionFinder(
   done: MixedRun[],
 ): FindObjection {
   const line = progressLine(output.aside, () => performance.now())
-  const listsRuns = verbose && !json
   return async (trials, rollout) => {
     const name = rollout === true ? 'every mix' : rollout
-    const small = new Map<string, SmallRun[]>(trials.map(({ request }) => [request.model, []]))
-    for (const trial of trials) {
-      const smallRuns = small.get(trial.request.model)!
-      if (trial.isSmall && isDecided(trial.request.bounds, smallRuns)) continue
-      const request = withRollout(trial.request, rollout)
-      line.say(name, describeRequest(trial.request))
-      const ran = await on.runCheck(
-        request,
-        trial.isWalk ? walks : trial.isCorner ? corner : options,
-        (progress) => line.show(request.model, progress),
-        signal,
-      )
+    for await (const run of runTrials(trials, rollout, { on, options, signal, line, name })) {
+      done.push(run)
       line.clear()
-      const isAtLimit =
-        trial.isCorner &&
-        ran.verdict === 'unfinished' &&
-        !ran.inSpec &&
-        !signal.aborted &&
-        ran.distinct >= corner.states
-      const result: CheckResult = isAtLimit ? { ...ran, verdict: 'found nothing' } : ran
-      done.push({ trial, request, result })
-      if (trial.isSmall && passes(result)) {
-        smallRuns.push({ bounds: trial.request.bounds, complete: !isAtLimit })
-        continue
-      }
-      const bounds = formatBounds(
-        Object.fromEntries(Object.entries(trial.request.bounds).filter(([, value]) => value)),
-      )
-      const effort = trial.isWalk
-        ? 'random walks'
-        : `${isAtLimit ? 'the first ' : ''}${amount(result.distinct)} states`
-      if (listsRuns)
-        output.write(`${name}: ${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${effort}\n`)
-      if (!passes(result)) return done.at(-1)
+      if (verbose && !json) output.write(`${name}: ${formatRun(run)}\n`)
+      if (!passes(run.result)) return run
     }
-    for (const [model, runs] of listsRuns ? small : [])
-      for (const [, explored] of formatSmallCorners({ small: findLargest(runs) }, model))
-        output.write(`${name}: no violation in ${model}, in ${explored}\n`)
     return undefined
   }
+}
+
+function formatRun({ trial: { request, method }, result }: MixedRun): string {
+  const bounds = formatBounds(Object.fromEntries(Object.entries(request.bounds).filter(([, value]) => value)))
+  const states = `${result.verdict === 'found nothing' ? 'the first ' : ''}${amount(result.distinct)} states`
+  return `${result.verdict} in ${[request.model, ...bounds].join(', ')}; ${method === 'walks' ? 'random walks' : states}`
 }

@@ -3,9 +3,11 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { Look } from '../../base/text/colors.js'
 import { duration } from '../../base/text/format-numbers.js'
 import { commandWord } from '../../base/text/shell-word.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
 import { coveredByAll } from '../../check/coverage/coverage.js'
 import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
+import type { CheckedModel } from '../../check/io/check-models.js'
 import { flagsBeyond } from '../../check/larger-bounds/raise-bounds.js'
 import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
 import { isComparison } from '../../check/model/model.js'
@@ -13,10 +15,10 @@ import { paintVerdict } from '../../check/report/format-result.js'
 import { hintedRule } from '../../check/systems/replaced-rules.js'
 import { formatAdvice, type UpgradeAdvice } from '../../check/upgrade/upgrade-advice.js'
 import { findCause } from '../../check/variants/unexercised-cause.js'
+import { unflaggedBounds } from '../../check/variants/unflagged-bounds.js'
 import type { Output } from '../terminal/output.js'
-import type { CheckedModel, CheckedPlan } from './check-part.js'
+import type { CheckedPlan } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
-import { unflaggedBounds } from './model-requests.js'
 
 /** Prints a summary of all models. */
 export function showTotal(
@@ -46,23 +48,25 @@ export function formatVerdict(
     checked,
     code,
     advice,
+    protocol,
   }: CheckedPlan & { readonly plan: CheckPlan; readonly verdict: Verdict },
   args: readonly string[],
   models: readonly ModelOption[],
-  { paint }: Look,
+  { paint, width }: Look,
 ): string {
+  const scope = protocol === undefined ? '' : `  ${wrapWords(protocol, width - 2).join('\n  ')}\n`
   const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
   const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
-  if (advice !== undefined) return `${head}\n${formatUpgrade(advice)}`
+  if (advice !== undefined) return `${head}\n${code === 0 ? scope : ''}${formatUpgrade(advice)}`
   if (verdict === 'not exercised') return `${formatReason(plan.variant!, checked, models)}\n${head}\n`
-  if (broken === undefined) return plan.variant ? `${head}${qualify(verdict, checked, code)}\n` : ''
+  if (broken === undefined) return plan.variant ? `${head}${qualify(verdict, checked, code)}\n${scope}` : ''
   const { violation } = broken.result.violations[0]!
   const changed = isComparison(violation) ? hintedRule(violation.found) : undefined
   const cause = changed
     ? `${changed}: the variant differs from the spec`
     : `${violation.rule}: ${violation.name}`
   const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
-  return `${head}, ${cause}\n  npx zoospec ${command.map((word) => commandWord(word, process.platform)).join(' ')}\n`
+  return `${head}, ${cause}\n${scope}  npx zoospec ${command.map((word) => commandWord(word, process.platform)).join(' ')}\n`
 }
 
 /** A pass must not suggest more than was shown. @param code the exit code, which `--proof` may have raised */
@@ -108,8 +112,9 @@ function shortestCommand(
   if (kept.length === 1 && violation.kind !== 'error') return ['replay', ...kept]
   const model = models.find(({ name }) => name === request.model)
   if (model === undefined || options.walk || (variant && !runsAllOf(model, variant))) return undefined
-  const { goal = '' } = request.bounds
-  const bounds = flagsBeyond(request.bounds, { ...unflaggedBounds(model, variant), goal })
+  // A check takes the variant's goals and Apache's protocol by itself.
+  const { goal = '', without = '' } = request.bounds
+  const bounds = flagsBeyond(request.bounds, { ...unflaggedBounds(model, variant), goal, without })
   return [
     'check',
     ...(request.variant === undefined ? [] : ['--variant', request.variant]),

@@ -29,7 +29,8 @@ import {
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
 import { planReplicas } from '../../check/upgrade/replicated-parts.js'
-import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
+import { neverTests } from '../../check/variants/changed-events.js'
+import { knownTo, unflaggedBounds } from '../../check/variants/unflagged-bounds.js'
 import type { RawFlags } from '../arguments/syntax.js'
 import { UsageError } from '../usage.js'
 
@@ -282,16 +283,6 @@ function requestsFor(
     return [request, ...goals.map(({ rule }) => ({ ...request, bounds: { ...request.bounds, goal: rule } }))]
   })
 }
-
-/** The bounds of a model that is named by `--model`, if no flag changes them. */
-export const unflaggedBounds = (option: ModelOption, variant: Variant | undefined): Bounds => ({
-  ...defaultsOf(option),
-  ...faultsFor(variant, option),
-  ...knownTo(option, variant?.bounds ?? {}),
-})
-
-const knownTo = ({ bounds }: ModelOption, values: Bounds): Bounds =>
-  Object.fromEntries(Object.entries(values).filter(([name]) => Object.hasOwn(bounds, name)))
 
 /** Bounds of a model from a file, which may have any name. */
 function freeBounds(list: string | undefined, given: Bounds): Bounds {

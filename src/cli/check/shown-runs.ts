@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import type { CoverageSummary } from '../../check/coverage/coverage.js'
 import type { Verdict } from '../../check/engine/verdict.js'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
-import { counterexampleFiles, counterexampleName } from '../../check/io/counterexample-files.js'
+import { counterexampleFiles, counterexampleName, isModelFile } from '../../check/io/counterexample-files.js'
 import type { Engine } from '../../check/io/engine.js'
 import { retrace, type RetracedPath } from '../../check/io/retrace.js'
 import { cornerTable } from '../../check/larger-bounds/format-larger-bounds.js'
@@ -18,6 +18,7 @@ import {
   formatResult,
   formatUnexercised,
   summaryJson,
+  type SummaryRow,
   summaryRows,
 } from '../../check/report/format-result.js'
 import type { ReportedRun, ReportedViolation } from '../../check/report/report-page.js'
@@ -43,17 +44,19 @@ export class ShownRuns {
 
   /**
    * Prints the result of a run with its counterexamples, and writes their files.
-   * @param additions further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
+   * @param given further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
    * @param searched the coverage at larger bounds
    * @returns the paths of the scenario files
    */
   async show(
     request: ModelRequest,
     result: CheckResult,
-    additions: ResultAdditions,
+    given: ResultAdditions,
     searched?: CoverageSummary,
   ): Promise<readonly string[]> {
     const { output } = this
+    const undecided = await findUndecided(this.on, request, result)
+    const additions = undecided.length === 0 ? given : { ...given, undecided }
     const departure = additions.proof?.departure
     const counterexamples = [...violationsIn(result), ...(departure ? [departure] : [])]
     const saved = await saveViolations(this.on, counterexamples, this.plan, this.written)
@@ -108,10 +111,34 @@ export class ShownRuns {
     })
   }
 
+  /** Adds a row to the report's summary of the run that decides the verdict. */
+  qualify(row: SummaryRow): void {
+    const at = Math.max(
+      0,
+      this.runs.findIndex(({ verdict }) => verdict === 'violated'),
+    )
+    const run = this.runs[at]!
+    this.runs[at] = { ...run, rows: [...run.rows, row] }
+  }
+
   /** Violations that the spec has too don't count against the variant. */
   private get violations(): readonly ReportedViolation[] {
     return this.runs.flatMap(({ violations }) => violations).filter(({ isInSpec }) => !isInSpec)
   }
+}
+
+/** The rules of a user's model about which a run that stopped at a violation says nothing. */
+async function findUndecided(
+  on: Engine,
+  request: ModelRequest,
+  result: CheckResult,
+): Promise<readonly string[]> {
+  if (result.verdict !== 'violated' || result.exhausted) return []
+  if (!isModelFile(request.model) || (await on.optionsOfFile(request.model))) return []
+  const { invariants, goal } = (await on.replayable(request)).plain
+  const rules = new Set([...invariants, ...(goal ? [goal] : [])].map(({ rule }) => rule))
+  for (const { violation } of result.violations) rules.delete(violation.rule)
+  return [...rules]
 }
 
 interface SavedViolations {

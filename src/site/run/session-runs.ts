@@ -55,7 +55,7 @@ function sessionOffers({
     },
     { event: { type: 'TOUCH', now }, text: 'the client sends a request or a ping', obstacle },
     {
-      event: { type: 'DISCONNECT' },
+      event: { type: 'DISCONNECT', now },
       text: snapshot!.matches('opening')
         ? 'the connection breaks before the answer'
         : 'the connection breaks',

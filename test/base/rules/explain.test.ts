@@ -75,7 +75,7 @@ test('an operation and a message are found by their rows, and by the rules that 
 
 test('a known bug is found by the number of its report', (t) => {
   for (const asked of ['ZOOKEEPER-4643', '4643'])
-    t.regex(explain(asked).text, /currentEpoch is written before the writes of DIFF[^]*BROADCAST-46/)
+    t.regex(explain(asked).text, /^Known bugs [^]*A follower stores the epoch[^]*BROADCAST-47/)
 })
 
 test('a bug that only a deviation names is found by its number', (t) => {

@@ -77,7 +77,7 @@ test('each log message has a verdict and rules, and its poster has its arrow', (
   for (const { heading, text } of index.messages) {
     t.regex(text, /Harmless\?[^]*Rules:/, heading)
     for (const id of text.match(/[A-Z]+-\d+[a-z]?/g) ?? []) t.true(ids.includes(id), id)
-    for (const [, fullDiagram, rule] of text.matchAll(/\((diagrams\/.*?)#([A-Z]+-\d+)/g))
+    for (const [, fullDiagram, rule] of text.matchAll(/\(\.\.\/(diagrams\/.*?)#([A-Z]+-\d+)/g))
       t.true(
         new RegExp(`data-rules="[^"]*${rule}\\D`).test(readFileSync(`docs/${fullDiagram}`, 'utf8')),
         heading,

@@ -4,11 +4,11 @@ import test from 'ava'
 import { fileURLToPath } from 'node:url'
 import { isWithin } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { engine } from '../../../src/check/io/engine.js'
-import type { CompleteRun } from '../../../src/check/io/search-larger-bounds.js'
-import { searchBeyond } from '../../../src/check/io/variant-search.js'
+import type { CompleteRun } from '../../../src/check/larger-bounds/probe.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { smallEngine } from '../../support/small-engine.js'
+import { searchBeyond } from '../larger-bounds/search-beyond.js'
 
 interface ChangeTrial {
   readonly change: string
@@ -94,10 +94,7 @@ test.serial('where a change makes no difference, larger bounds are found at whic
   ]
   for (const { min, ...tried } of wanted) {
     const request = requestOf(tried)
-    const { exercise: found } = await searchBeyond(engine, await unexercised(request), {
-      workers: 1,
-      signal: never,
-    })
+    const { exercise: found } = await searchBeyond(await unexercised(request))
     t.not(found, null)
     t.true(isWithin(min, found!.bounds))
     const raised = Object.entries(found!.bounds).filter(([name, value]) => value > request.bounds[name]!)
@@ -111,8 +108,7 @@ test.serial('where a change makes no difference, larger bounds are found at whic
 test.serial('the search for such bounds ends when it is told to, whatever they would take', async (t) => {
   const request = requestOf({ change: 'changes-nothing', model: 'broadcast', bounds: {} })
   const started = performance.now()
-  const { exercise } = await searchBeyond(engine, await unexercised(request), {
-    workers: 1,
+  const { exercise } = await searchBeyond(await unexercised(request), {
     signal: AbortSignal.timeout(3000),
   })
   t.is(exercise, null)

@@ -15,6 +15,12 @@ const bodies: Readonly<Record<string, readonly [string, readonly number[]]>> = {
   'an else if': ['if (x === 1) x = 7\nelse if (x === 2) {\nx = 8\n}\nreturn x', [2]],
   'the rest after a return': ['if (x < 5) return 0\nx++\nif (x > 9) return 1\nreturn 2', [2]],
   'the right side of an operator': ['return (x\n?? 2) + (x\n&& 3) + (x\n|| 4)', [2, 4]],
+  'a default value': ['const { a = 5, b =\n6 } = { b: x }\nreturn [a, b]', [2]],
+  'a logical assignment': ['let y = null\ny ??= 2\nx ||=\n3\nreturn x + y', [4]],
+  'an optional call': [
+    'const o = { y: 4, f(z) { return this.y + z } }\nreturn [o.f?.((x)), o.g\n?.(), o?.y, o.h\n?.["y"], o.h\n?.y.z]',
+    [3, 4, 5],
+  ],
   'a case': ['switch (x) {\ncase 1: return "a"\ncase 2:\nreturn "b"\n}', [4]],
   'a loop': ['for (const each of [])\nx += each\nwhile (x > 1) {\nx--\n}\nreturn x', [2, 4]],
   'a callback': ['return [[].map((each) =>\n({ each })), [x].map((each) => ({ each }))]', [2]],

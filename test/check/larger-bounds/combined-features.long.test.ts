@@ -5,14 +5,13 @@ import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { explainUnexercised } from '../../../src/check/coverage/untested-parts.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { VariantSearch } from '../../../src/check/io/variant-search.js'
-import { corners } from '../../../src/check/larger-bounds/corners.js'
+import { plans } from '../../../src/check/larger-bounds/model-plans.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { featuresPage, withFeatures } from '../../../tools/generate/model-features.js'
+import { signal, startSearch } from './search-beyond.js'
 
 const options = { walk: false, seed: 1, workers: 1, resume: false, maxViolations: 1 }
-const { signal } = new AbortController()
 
 async function explore(name: string, bounds: Bounds, change?: string) {
   const model = engine.models.find((each) => each.name === name)!
@@ -21,7 +20,7 @@ async function explore(name: string, bounds: Bounds, change?: string) {
   return { model, request, result: await engine.runCheck(request, options, () => {}, signal) }
 }
 
-for (const { bounds } of corners['answers']!.filter((corner) => corner.bounds['lagging'])) {
+for (const { bounds } of plans['answers']!.corners!.filter((corner) => corner.bounds['lagging'])) {
   test.serial(`SERVICE-33: a sync needs its own trip beside ${bounds['servers']} voters`, async (t) => {
     t.is((await explore('answers', bounds)).result.verdict, 'holds')
     t.deepEqual(
@@ -42,9 +41,8 @@ for (const isBrief of [false, true])
         explainUnexercised(run.result.covered),
         /RECONFIG.* is taken, but always with the spec's result/,
       )
-      const search = new VariantSearch(engine, run, { workers: 1, signal, isBrief })
-      for (const stage of ['sample', 'follow'] as const) await search.take(stage)
-      t.true(search.hasViolation)
+      const { model } = await startSearch(run, { stages: ['sample', 'follow'], isBrief })
+      t.truthy(model.violation)
     },
   )
 
@@ -53,17 +51,17 @@ test.serial(
   async (t) => {
     const run = await explore('ensemble', { servers: 2, epochs: 1, crashes: 0 }, 'observers-accept')
     const other = await explore('ensemble', { ...run.request.bounds, observers: 1 }, 'observers-accept')
-    const search = new VariantSearch(engine, run, { workers: 1, signal, elsewhere: [other.result.covered] })
-    for (const stage of ['sample', 'follow'] as const) await search.take(stage)
-    t.true(search.hasViolation)
+    const { model } = await startSearch(run, {
+      stages: ['sample', 'follow'],
+      elsewhere: [other.result.covered],
+    })
+    t.truthy(model.violation)
   },
 )
 
 test.serial('ELECTION-87: walks in the corners find a restarted server that never joins', async (t) => {
   const run = await explore('election', { servers: 2 }, 'one-round-to-join')
-  const search = new VariantSearch(engine, run, { workers: 1, signal })
-  await search.take('sample')
-  t.true(search.hasViolation)
+  t.truthy((await startSearch(run, { stages: ['sample'] })).model.violation)
 })
 
 test('the table of features is fresh (npm run generate model-features)', (t) => {

@@ -54,7 +54,7 @@ export function testViolation(declare: SerialFn, each: Case): void {
     const out = join(dirname(file), 'out')
     const { code, text } = await runCheck(t, file, '--model', 'ensemble', '--out', out)
     t.is(code, 1)
-    const [, flags = ''] = /^violated: ensemble with (--.*)\n/.exec(text) ?? []
+    const [, flags = ''] = /^violated: ensemble with (--.*)\n/m.exec(text) ?? []
     t.not(flags, '', text)
     const report = readFileSync(join(out, 'report.md'), 'utf8')
     t.regex(report, /: violated\n/)
@@ -82,7 +82,8 @@ export function testSafeChange(each: Case): void {
   )
 }
 
-export const holdsWithinBounds = ({ verdict }: Case): boolean => verdict === 'holds'
+export const holdsWithinBounds = ({ verdict, ruleBeyond }: Case): boolean =>
+  verdict === 'holds' || ruleBeyond !== undefined
 
 export const hasFaults = ({ bounds }: Case): boolean =>
   ['crashes', 'errors', 'partitions'].some((fault) => Number(bounds[fault] ?? 0) > 0)

@@ -1,18 +1,15 @@
 /** The search follows a departure from the proof, or the first difference of a variant that its own bounds don't exercise. */
 // runner: computes, large
 import test from 'ava'
-import { type Engine, engine } from '../../../src/check/io/engine.js'
-import { oneThread } from '../../../src/check/io/prober.js'
+import { engine } from '../../../src/check/io/engine.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { findDepartureInFailover } from '../../../src/check/io/search-departure.js'
-import { VariantSearch } from '../../../src/check/io/variant-search.js'
+import { statesFor } from '../../../src/check/larger-bounds/probe.js'
 import { type Bounds, flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
-import { smallStates } from '../../../src/check/larger-bounds/small-corners.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { smallEngine } from '../../support/small-engine.js'
+import { idleEngine, modelNamed, quietResult, signal, startSearch } from './search-beyond.js'
 
-const { signal } = new AbortController()
-const model = engine.models.find(({ name }) => name === 'ensemble')!
+const model = modelNamed('ensemble')
 const own = { ...defaultsOf(model), servers: 2, epochs: 1, transactions: 2, crashes: 0 }
 const requestOf = (bug: string) => ({ model: 'ensemble', bounds: own, variant: `spec/variants/${bug}.ts` })
 
@@ -24,29 +21,22 @@ async function listLongRuns(
   departure?: Bounds,
 ): Promise<readonly string[]> {
   const request = requestOf(bug)
-  const quiet = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, signal)
   const { transitions } = (await spaceOf(request)).coverage()
   const coveredAt = (bounds: Bounds) => ({ transitions, exercised: differsAt(bounds) })
-  const long: string[] = []
-  const on: Engine = {
-    ...smallEngine(),
-    async *walkEach(requests) {
-      for (const { bounds } of requests) yield { met: [], walked: {}, covered: coveredAt(bounds) }
-    },
-    async runCheck({ bounds }, { states }) {
-      if (states! > smallStates) long.push(flagsBeyond(bounds, own))
-      return { ...quiet, exhausted: false, covered: coveredAt(bounds) }
-    },
-  }
-  const result = { ...quiet, verdict, covered: coveredAt(own) }
-  const search = new VariantSearch(on, { request, model, result }, { workers: 1, signal })
-  search.departure = departure
-  for (const stage of ['sample', 'follow'] as const) await search.take(stage)
-  return long
+  const { on, asked } = idleEngine(coveredAt)
+  const result = { ...(await quietResult()), verdict, covered: coveredAt(own) }
+  await startSearch(
+    { request, model, result },
+    { on, findDeparture: async () => departure, stages: ['sample', 'follow'] },
+  )
+  return asked.flatMap(({ bounds, states = 0 }) => (states > statesFor({}) ? [flagsBeyond(bounds, own)] : []))
 }
 
 test('ZOOKEEPER-4643 leaves the proof in a failover of two servers', async (t) => {
-  const found = await findDepartureInFailover(engine, { request: requestOf('zookeeper-4643'), model }, signal)
+  const found = await findDepartureInFailover(
+    { request: requestOf('zookeeper-4643'), model },
+    { on: engine, workers: 1, signal },
+  )
   t.is(found?.verdict, 'leaves')
   t.like(found!.departure!.request.bounds, { servers: 2, epochs: 2, crashes: 1 })
 })

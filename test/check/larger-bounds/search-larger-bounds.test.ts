@@ -1,22 +1,18 @@
 /** The search beyond the bounds of a variant that holds: its order, and its limits. */
 // runner: computes, large
-import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import type { CoverageSummary } from '../../../src/check/coverage/coverage.js'
+import type { Engine } from '../../../src/check/io/engine.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
+import type { Job } from '../../../src/check/io/thread-job.js'
+import { walk } from '../../../src/check/io/walk-space.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
-import { corners, cornersAround } from '../../../src/check/larger-bounds/corners.js'
+import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
+import { cornersAround, plans } from '../../../src/check/larger-bounds/model-plans.js'
 import { boundsAbove, type Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { engine, type Engine } from '../../../src/check/io/engine.js'
-import { searchBeyond } from '../../../src/check/io/variant-search.js'
-import { oneThread } from '../../../src/check/io/prober.js'
-import { spaceOf } from '../../../src/check/io/requested-space.js'
-import { walk } from '../../../src/check/io/walk-space.js'
-import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { summaryRows } from '../../../src/check/report/format-result.js'
-import { smallEngine } from '../../support/small-engine.js'
-
-const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
+import { idleEngine, modelNamed, quietResult, searchBeyond } from './search-beyond.js'
 
 /** A run in which a variant's change handles an event. */
 const changing = (machine: string, event: string): CoverageSummary => ({
@@ -56,9 +52,9 @@ test('walks of changing members try observers, and never more than seven servers
   t.true(tried.some((each) => each['observers'] === 1))
 })
 
-test('corners name only bounds that their models have', (t) => {
-  for (const [name, all] of Object.entries(corners))
-    for (const { bounds } of all)
+test('plans name only bounds that their models have', (t) => {
+  for (const [name, { corners = [], ranges = {}, failovers = [], restart = {} }] of Object.entries(plans))
+    for (const bounds of [...corners.map((corner) => corner.bounds), ranges, ...failovers, restart])
       for (const bound of Object.keys(bounds)) t.true(bound in modelNamed(name).bounds, `${name} ${bound}`)
 })
 
@@ -77,41 +73,49 @@ async function search(
   differsAt: (bounds: Bounds) => boolean,
   { workers = 1, isThorough = false, maxWalked = Infinity } = {},
 ) {
-  const asked: { readonly bounds: Bounds; readonly states?: number | undefined; readonly workers: number }[] =
-    []
-  const never = new AbortController().signal
-  const result = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, never)
+  const result = await quietResult()
   const unseen = changing('leader', 'ACK').transitions.map((each) => ({ ...each, differs: true as const }))
-  const covered = (bounds: Bounds) => ({
+  const { on: idle, asked } = idleEngine((bounds) => ({
     transitions: differsAt(bounds) ? unseen : [],
     exercised: differsAt(bounds),
     ...(bounds['servers'] === 7 && { waived: ['no election'] as const }),
-  })
+  }))
   const on: Engine = {
-    ...smallEngine(),
-    async *walkEach(requests) {
-      for (const { bounds } of requests)
-        if (Number(bounds['servers']) <= maxWalked) yield { met: [], walked: {}, covered: covered(bounds) }
-    },
-    async runCheck({ bounds }, { states, workers }) {
-      asked.push({ bounds, states, workers })
-      return { ...result, distinct: states!, exhausted: false, covered: covered(bounds) }
-    },
+    ...idle,
+    runJob: async (job, signal) =>
+      Number(job.request.bounds['servers']) > maxWalked ? undefined : idle.runJob(job, signal),
   }
   const run = { request: { model: 'ensemble', bounds: usual }, model: ensemble, result }
-  return { asked, result, ...(await searchBeyond(on, run, { workers, isThorough, signal: never })) }
+  return { asked, result, ...(await searchBeyond(run, { on, workers, isThorough })) }
 }
 
-const isCorner = (bounds: Bounds) =>
-  cornersAround(usual, ensemble).some((corner) => isDeepStrictEqual(corner.bounds, bounds))
+const shallow = cornersAround(usual, ensemble).filter(({ also }) => also === 'first states')
 
-test('every shallow corner is explored, first those in which the variant differs', async (t) => {
-  const { asked, ahead } = await search(({ transactions }) => Number(transactions) > 5)
-  const explored = asked.filter(({ bounds }) => isCorner(bounds))
-  t.is(explored[0]?.bounds['transactions'], 9)
-  t.is(explored.length, cornersAround(usual, ensemble).filter(({ isShallow }) => isShallow).length)
+test('corners get many walks where the variant differs, and some everywhere else', async (t) => {
+  const { ahead } = await search(({ transactions }) => Number(transactions) > 5)
   t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
   t.like(ahead.corners.at(-1), { differs: false, states: 0, walks: 100 })
+})
+
+test('no walk is taken twice', async (t) => {
+  const { asked } = await search(() => true)
+  const inCorner = asked.flatMap(({ bounds, job }) =>
+    job && 'walks' in job && !job.guided && bounds['transactions'] === 9 ? [[job.first, job.walks]] : [],
+  )
+  t.deepEqual(inCorner, [
+    [0, 20],
+    [20, 80],
+    [100, 500],
+  ])
+})
+
+test('two and three servers are swept, and two servers with each further feature', async (t) => {
+  const swept = (await search(() => true)).asked.flatMap(({ bounds, job }) =>
+    job && 'sweep' in job ? [bounds] : [],
+  )
+  t.deepEqual(swept.filter(({ servers }) => servers === 3).length, 1)
+  for (const feature of ['observers', 'forwarded', 'partitions', 'errors', 'history', 'snap'])
+    t.is(swept.filter((bounds) => bounds[feature] && bounds['servers'] === 2).length, 1, feature)
 })
 
 test('the table names a corner whose walks have not ended', async (t) => {
@@ -136,49 +140,33 @@ test('a thorough search also takes many walks in the corners without a differenc
 
 test('a variant that differs nowhere gets every shallow corner, and long guided walks', async (t) => {
   const { asked, ahead } = await search(() => false)
-  const shallow = cornersAround(usual, ensemble).filter(({ isShallow }) => isShallow)
-  t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, shallow.length)
+  t.is(asked.filter(({ states }) => states).length, shallow.length)
   t.is(ahead.corners.filter(({ guidedSteps }) => guidedSteps === 200_000).length, 3)
-})
-
-test("the next bounds are explored first, then corners with the variant's number of servers", async (t) => {
-  const { asked } = await search(() => true)
-  t.deepEqual(asked[0]?.bounds, { ...usual, crashes: 2 })
-  t.is(asked.find(({ bounds }) => isCorner(bounds))?.bounds['servers'], usual['servers'])
 })
 
 test('limits count states, so that a busy machine and more workers reach the same verdict', async (t) => {
   const alone = await search(() => true)
-  t.true(alone.asked.every(({ states, workers }) => states! <= 100_000 && workers === 1))
-  t.deepEqual(
-    alone.asked.slice(0, 3).map(({ states }) => states),
-    [25_000, 12_500, 6250],
-  )
-  const two = await search(() => true, { workers: 2 })
-  t.deepEqual(two.ahead, alone.ahead)
-  const sorted = ({ asked }: typeof two) => asked.map((each) => JSON.stringify(each)).sort()
-  t.deepEqual(sorted(two), sorted(alone))
+  t.true(alone.asked.every(({ job, states, workers }) => job || (states! <= 100_000 && workers === 1)))
+  const many = await search(() => true, { workers: 5 })
+  t.deepEqual(many.ahead, alone.ahead)
+  const sorted = ({ asked }: typeof many) => asked.map((each) => JSON.stringify(each)).sort()
+  t.deepEqual(sorted(many), sorted(alone))
 })
 
 test('a model with costly steps has a budget, and the summary names what it left out', async (t) => {
-  const never = new AbortController().signal
-  const quiet = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, never)
-  const result = { ...quiet, generated: 2000, distinct: 100 }
-  let steps = 0
-  const on: Engine = {
-    ...smallEngine(),
-    async *walkEach(_, { maxSteps }) {
-      steps += maxSteps!
-      yield { met: [], walked: {}, covered: result.covered, isCut: true }
-    },
-    async runCheck(_, { states }) {
-      steps += 20 * states!
-      return { ...result, distinct: states!, exhausted: false }
-    },
-  }
+  const result = { ...(await quietResult()), generated: 2000, distinct: 100 }
+  const { on: idle, asked } = idleEngine(() => result.covered)
+  const cut = async (job: Job, signal: AbortSignal) => ({ ...(await idle.runJob(job, signal)), isCut: true })
   const model = modelNamed('watcher')
   const request = { model: 'watcher', bounds: defaultsOf(model) }
-  const { ahead } = await searchBeyond(on, { request, model, result }, { workers: 1, signal: never })
+  const { ahead } = await searchBeyond(
+    { request, model, result },
+    { on: { ...idle, runJob: cut as Engine['runJob'] } },
+  )
+  const steps = asked.reduce(
+    (sum, { job, states }) => sum + (job && 'walks' in job ? job.maxSteps! : 20 * states!),
+    0,
+  )
   t.true(steps > 10_000 && steps < 300_000, `${steps} steps`)
   t.regex(
     formatAhead(ahead, request.bounds).at(-1)!.join(' '),

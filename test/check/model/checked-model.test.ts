@@ -80,9 +80,44 @@ test('a model without an initial state is refused', async (t) => {
   t.regex(await run(t, modelWith({ initial: '() => []' })), /^refused: initial returned an empty array/)
 })
 
-test('next may neither roll dice, nor change its state outside of strict mode', async (t) => {
-  const dice = '({ line }, who) => ({ line: [...line, who], luck: Math.random() })'
-  t.regex(await run(t, modelWith({ next: dice })), /^failed: .*next returned two different states/)
+for (const source of [
+  'Math.random()',
+  'Date.now()',
+  'new Date()',
+  'performance.now()',
+  'process.hrtime.bigint()',
+  'crypto.randomUUID()',
+])
+  test(`a function that calls ${source} is refused, even if the result never matters`, async (t) => {
+    const next = `({ line }, who) => (line.length > 0 && ${source}, { line: [...line, who] })`
+    t.true((await run(t, modelWith({ next }))).startsWith(`failed: next calls ${source},`))
+    t.true(
+      (await run(t, modelWith({ actions: `() => (${source}, ['a'])` }))).startsWith(
+        `failed: actions calls ${source},`,
+      ),
+    )
+  })
+
+test('states that differ only in the order of their keys are both explored', async (t) => {
+  for (const [read, write] of [
+    ['state', 'added'],
+    ['state.inner', '{ inner: added }'],
+  ]) {
+    const model = {
+      initial: `() => [{}].map((added) => (${write}))`,
+      actions: `(state) => ['a', 'b'].filter((key) => !(key in ${read}))`,
+      next: `(state, key) => [{ ...${read}, [key]: 1 }].map((added) => (${write}))[0]`,
+      broken: `(state) => Object.keys(${read}).join() === 'b,a'`,
+      mayEnd: '() => true',
+      show: '() => ({})',
+    }
+    t.regex(await run(t, modelWith(model)), /^violated/)
+  }
+})
+
+test('next may neither keep a secret, nor change its state outside of strict mode', async (t) => {
+  const counting = '((calls) => ({ line }, who) => ({ line: [...line, who], calls: calls++ }))(0)'
+  t.regex(await run(t, modelWith({ next: counting })), /^failed: .*next returned two different states/)
   const sloppy = "new Function('state', 'who', 'state.line = [...state.line, who]; return state')"
   t.regex(await run(t, modelWith({ next: sloppy })), /^failed: .*next changes its argument/)
 })

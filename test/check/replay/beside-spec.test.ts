@@ -75,15 +75,9 @@ test('in random walks, too, only the variant’s own violations count', async (t
   const { violations } = await smallEngine().runCheck(violated, options, () => {}, never)
   const met = [{ walk: 0, walked: 9, counterexample: violations[0]! }]
   const metBeside = async (on: Engine): Promise<number> => {
-    const walking = besideSpec({
-      ...on,
-      async *walkEach() {
-        yield { met, covered: { transitions: [] }, walked: {} }
-      },
-    })
-    let count = 0
-    for await (const walks of walking.walkEach([], { walks: [1], signal: never })) count += walks.met.length
-    return count
+    const runJob = async () => ({ met, covered: { transitions: [] }, walked: {} })
+    const walking = besideSpec({ ...on, runJob: runJob as Engine['runJob'] })
+    return (await walking.runJob({ request: violated, seed: 1, walks: 1, depth: 9 }, never))!.met.length
   }
   t.is(await metBeside(smallEngine()), 0)
   t.is(await metBeside(guilty), 1)

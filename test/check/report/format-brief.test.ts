@@ -1,7 +1,7 @@
 /** The default output of `zoospec check` says what was explored, and keeps its warnings. */
 import test from 'ava'
 import type { TransitionCount } from '../../../src/check/coverage/coverage.js'
-import { oneThread } from '../../../src/check/io/prober.js'
+import { oneThread } from '../../../src/check/io/engine.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { describeRequest } from '../../../src/check/report/bounds-in-words.js'
 import { listExplored, listUntaken } from '../../../src/check/report/format-brief.js'
@@ -31,8 +31,11 @@ test('a pass tells the exhaustive bounds from the sampled ones', async (t) => {
   const rows = new Map(listExplored({ request, result, additions: { ahead } }))
   t.regex(rows.get('exhaustive')!, /and with 2 servers, 1 election, 2 writes and 1 crash$/)
   t.regex(rows.get('sampled')!, /up to 7 servers.*can be missed/)
-  const stopped = { ...result, verdict: 'unfinished', exhausted: false } as const
-  t.false(new Map(listExplored({ request, result: stopped, additions: { ahead } })).has('exhaustive'))
+  const stopped = { ...result, verdict: 'unfinished', exhausted: false, stopped: 'Ctrl-C' } as const
+  t.false(new Map(listExplored({ request, result: stopped, additions: {} })).has('exhaustive'))
+  const inSearch = new Map(listExplored({ request, result: stopped, additions: { ahead } }))
+  t.deepEqual([...inSearch.keys()], ['exhaustive', 'not checked'])
+  t.is(inSearch.get('not checked'), 'the rest of the search at larger bounds: Ctrl-C')
 })
 
 test('a changed transition that never ran is a warning', (t) => {

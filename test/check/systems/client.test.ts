@@ -11,7 +11,7 @@ import { explore, firstBroken, variantOf } from './explore-system.js'
 
 const { does } = named<ClientContext, ClientEvents>()
 
-test('CLIENT-60 to CLIENT-66: hold, whatever connections are lost and sessions end', async (t) => {
+test('CLIENT-60, CLIENT-61, CLIENT-62, CLIENT-63, CLIENT-64, CLIENT-65, CLIENT-66: hold, whatever connections are lost and sessions end', async (t) => {
   const result = await explore(client())
   t.is(result.verdict, 'holds')
   t.true(result.exhausted)

@@ -1,4 +1,4 @@
-/** The model `reconfiguration` with an operator, at larger bounds than those of docs/changing-members.md. */
+/** The model `reconfiguration` with an operator, at larger bounds than those of restarts.test.ts. */
 // runner: computes
 import test from 'ava'
 import { exploreReconfiguration } from './explore-reconfiguration.js'

@@ -1,4 +1,4 @@
-/** The model `reconfiguration` with an operator: it fails with a wrong decision or a careless operator. The commands of docs/changing-members.md show that it holds otherwise. */
+/** The model `reconfiguration` with an operator: it fails with a wrong decision or a careless operator, and holds otherwise. */
 // runner: computes, large
 import test from 'ava'
 import { addressIn } from '../../../spec/reconfiguration/compare-lists.js'
@@ -26,6 +26,19 @@ async function growing(
   const first = violations[0]?.violation
   return first === undefined ? verdict : `${first.rule} ${first.name}`
 }
+
+test('RECONFIGURATION-56: the ensemble survives a wrong zoo.cfg', async (t) => {
+  t.is(await growing({ edits: 1 }), 'holds')
+})
+
+test('RECONFIGURATION-52: the ensemble survives the return to static lists', async (t) => {
+  const bounds = { static: true, epochs: 4, crashes: 0, transactions: 1 }
+  t.is(await growing(bounds), 'holds')
+})
+
+test('RECONFIGURATION-53: the ensemble survives an override', async (t) => {
+  t.is(await growing({ overrides: 1 }), 'holds')
+})
 
 const split = 'RECONFIGURATION-56 one ensemble serves'
 

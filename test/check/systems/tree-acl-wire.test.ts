@@ -28,13 +28,13 @@ test('ACL-50: a delete that asks the znode, and not its parent, is found', async
     },
   })
   const [rule, , steps] = await firstBroken(tree({}, variantOf('tree', change)))
-  t.deepEqual([rule, steps], ['TREE-30', 2])
+  t.deepEqual([rule, steps], ['TREE-47', 2])
 })
 
 test('TREE-51: a delete of a znode with children is found', async (t) => {
   const change = provide({ guards: { hasNoChildren: () => true } })
   const [rule, , steps] = await firstBroken(tree({}, variantOf('tree', change)))
-  t.deepEqual([rule, steps], ['TREE-30', 2])
+  t.deepEqual([rule, steps], ['TREE-12', 2])
 })
 
 test('two connections and a list: every decision follows the rules', async (t) => {
@@ -47,13 +47,13 @@ test('two connections and a list: every decision follows the rules', async (t) =
 test('ACL-23: a judgement that does not look at the permission is found', async (t) => {
   const change = provide({ guards: { someEntryPermits: () => true } })
   const [rule, , steps] = await firstBroken(acl({}, variantOf('acl', change)))
-  t.deepEqual([rule, steps], ['ACL-20', 2])
+  t.deepEqual([rule, steps], ['ACL-23', 2])
 })
 
 test('ACL-40: a list without an entry that can be given is found', async (t) => {
   const change = provide({ guards: { listHasNoEntry: () => false } })
   const [rule, , steps] = await firstBroken(acl({}, variantOf('acl', change)))
-  t.deepEqual([rule, steps], ['ACL-20', 1])
+  t.deepEqual([rule, steps], ['ACL-40', 1])
 })
 
 test('a connection: every state is found, and each can end in order', async (t) => {

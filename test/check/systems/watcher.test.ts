@@ -68,13 +68,13 @@ const inData = (mode: string, on: Readonly<Record<string, object>>) =>
 test('WATCHER-80: a standard watch that fires twice is found', async (t) => {
   const change = inData('standard', { DATA_CHANGED: { target: null } })
   const [rule, , steps] = await firstBroken(watcher(small, variantOf('watcher', change)))
-  t.deepEqual([rule, steps], ['WATCHER-12', 2])
+  t.deepEqual([rule, steps], ['WATCHER-80', 2])
 })
 
 test('WATCHER-11: a persistent watch that is used up is found', async (t) => {
   const change = inData('persistent', { CREATED: { target: 'none' } })
   const [rule, , steps] = await firstBroken(watcher(small, variantOf('watcher', change)))
-  t.deepEqual([rule, steps], ['WATCHER-12', 2])
+  t.deepEqual([rule, steps], ['WATCHER-11', 2])
 })
 
 test('WATCHER-35: a change that is reported as another kind is detected', async (t) => {

@@ -19,48 +19,44 @@ const replacing = (...names: readonly string[]) =>
   })
 
 /** The result for runs that take every transition but the missed ones. */
-function findWithout(missed: RegExp, variant: Variant, never: readonly string[] = []) {
+function findWithout(missed: RegExp, variant: Variant, hasFixedMembers = false): string {
   const coverage = new Coverage()
   coverage.add(followerMachine, varied(followerMachine, variant))
   const transitions = coverage
     .covered()
     .transitions.map((each) => ({ ...each, taken: missed.test(placeOf(each)) ? 0 : 1 }))
-  return findUnreachedTransitions(variant, [followerMachine], [{ transitions }], [{ never }])
+  return findUnreachedTransitions(variant, [followerMachine], { transitions }, hasFixedMembers).join('; ')
 }
 
-test('a replaced action is mixed if it ran on the same event in another state', (t) => {
-  t.deepEqual(findWithout(/^broadcast PING/, version(replacing('answerPing'))), {
-    assumed: 1,
-    neverRan: ['follower broadcast: PING (BROADCAST-59)'],
-  })
-})
-
-test('a replaced action is not mixed by a run on another event', (t) => {
-  t.regex(findWithout(/^broadcast INFORM /, version(replacing('takeInform'))).unmixed!, /broadcast: INFORM /)
-})
-
-test('a replaced action is not mixed by another one on the same event', (t) => {
-  const variant = version(replacing('ackEpoch', 'writeSynchronized'))
-  t.regex(findWithout(/savingSnapshot/, variant).unmixed!, /savingSnapshot: WRITE/)
+test('a replaced action must run in each transition that uses it', (t) => {
+  t.is(
+    findWithout(/^broadcast PING/, version(replacing('answerPing'))),
+    'follower broadcast: PING (BROADCAST-59)',
+  )
+  t.regex(findWithout(/^broadcast INFORM /, version(replacing('takeInform'))), /broadcast: INFORM /)
+  t.regex(
+    findWithout(/savingSnapshot/, version(replacing('ackEpoch', 'writeSynchronized'))),
+    /savingSnapshot: WRITE/,
+  )
 })
 
 test('a rewritten or removed transition is not mixed by another state', (t) => {
   for (const PING of [{ actions: 'closeConnection' }, null]) {
     const variant = version(patch({ states: { broadcast: { on: { PING } } } }))
-    t.regex(findWithout(/^broadcast PING/, variant).unmixed!, /broadcast: PING/)
-    t.deepEqual(findWithout(/awaitingUptodate/, variant), { assumed: 0, neverRan: [] })
+    t.regex(findWithout(/^broadcast PING/, variant), /broadcast: PING/)
+    t.is(findWithout(/awaitingUptodate/, variant), '')
   }
 })
 
 test('a change is what differs from the old version', (t) => {
   const from = version(replacing('answerPing'))
-  t.deepEqual(findWithout(/PING/, { ...from, from }), { assumed: 0, neverRan: [] })
-  t.regex(findWithout(/PING/, { ...version(), from }).unmixed!, /PING/)
+  t.is(findWithout(/PING/, { ...from, from }), '')
+  t.regex(findWithout(/PING/, { ...version(), from }), /PING/)
 })
 
-test('a check with fixed members only assumes the transitions of a reconfiguration', (t) => {
-  const [variant, never] = [version(replacing('flushLog')), ['RECONFIG', 'INFORMANDACTIVATE']]
-  t.deepEqual(findWithout(/INFORMANDACTIVATE|UPTODATE 2/, variant, never), { assumed: 2, neverRan: [] })
-  t.regex(findWithout(/UPTODATE 2/, variant).unmixed!, /UPTODATE/)
-  t.regex(findWithout(/GIVE_UP/, variant, never).unmixed!, /GIVE_UP/)
+test('a variant with fixed members needs no transition of a reconfiguration', (t) => {
+  const variant = version(replacing('flushLog'))
+  t.is(findWithout(/INFORMANDACTIVATE|UPTODATE 2/, variant, true), '')
+  t.regex(findWithout(/UPTODATE 2/, variant), /UPTODATE/)
+  t.regex(findWithout(/GIVE_UP/, variant, true), /GIVE_UP/)
 })

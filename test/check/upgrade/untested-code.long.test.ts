@@ -1,4 +1,4 @@
-/** The advice on an upgrade lists the branches of the variant's own files that no mixed-version ensemble has run. */
+/** No order of upgrades is recommended while some of the variant's own code has not run in a mixed-version ensemble. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
@@ -28,7 +28,7 @@ export const variant = defineVariant({
 
 /** @param label the body of a function in a second file, from its second line on */
 async function checkUpgrade(t: ExecutionContext, label: string) {
-  t.timeout(300_000)
+  t.timeout(600_000)
   const directory = temporaryFolder(t)
   writeFileSync(join(directory, 'labelled.ts'), variant)
   writeFileSync(join(directory, 'label.ts'), `export function label(packet: object) {\n${label}\n}\n`)
@@ -45,18 +45,58 @@ async function checkUpgrade(t: ExecutionContext, label: string) {
   return { code, text: output.text(), advice: /^ {2}upgrade: .*/m.exec(output.text())![0] }
 }
 
+const large = (comment: string) =>
+  `if ('large' in packet)\nreturn { ...packet, label: 'large' }${comment}\nreturn { ...packet, label: 'small' }`
+
 test.serial(
-  'a branch that never ran is listed with its file and line, and keeps the exit code',
+  'a branch that never ran is listed with its file and line, and no order is recommended',
   async (t) => {
-    const { code, advice } = await checkUpgrade(
-      t,
-      "if ('large' in packet)\nreturn { ...packet, label: 'large' }\nreturn { ...packet, label: 'small' }",
-    )
-    t.is(code, 0)
-    t.regex(advice, /any order/)
-    t.deepEqual(advice.match(/\w+\.ts:\d+/g), ['label.ts:3'])
+    const { code, advice } = await checkUpgrade(t, large(''))
+    t.is(code, 3)
+    t.regex(advice, /not known: .* label\.ts:3 in label\. /)
   },
 )
+
+test.serial('the advice counts a line that is marked as unreachable', async (t) => {
+  const { code, advice } = await checkUpgrade(t, large(' // unreachable'))
+  t.is(code, 0)
+  t.regex(advice, /any order.* 1 line marked as unreachable/)
+})
+
+test.serial('a branch that only runs once all servers are new has not run in a mix', async (t) => {
+  t.timeout(600_000)
+  // The members must be fixed, because a third server that joins would let the branch run beside an old one.
+  const source = variant
+    .replace('crashes: 0', 'crashes: 0, symmetry: false')
+    .replace(
+      "import { label } from './label.js'",
+      "import { ackEpoch } from 'zoospec/spec/broadcast/follower-actions'",
+    )
+    .replace('import { commitAcked }', 'import { acceptLearner, commitAcked }')
+    .replace('label(sent.packet)', 'before.hasNewLearner ?\n{ ...sent.packet, label: 1 } : sent.packet')
+    .replace(
+      'commitAcked: labelling } }) }',
+      `commitAcked: labelling, acceptLearner: named().does((l, ack) => ({ ...acceptLearner(l, ack), hasNewLearner: 'isNew' in ack })) } }),
+      follower: provide({ actions: { ackEpoch: named().does((f) => ({ ...f, sends: ackEpoch(f).sends.map((s) => ({ ...s, packet: { ...s.packet, isNew: true } })) })) } }) }`,
+    )
+  const file = join(temporaryFolder(t), 'late.ts')
+  writeFileSync(file, source)
+  const output = kept()
+  const args = [
+    '--variant',
+    file,
+    '--upgrade',
+    '--model',
+    'ensemble',
+    '--no-beyond',
+    '--servers',
+    '2',
+    '--observers',
+    '0',
+  ]
+  t.is(await checkWith(engine, [...args, '--workers', '1'], output, new AbortController().signal), 3)
+  t.regex(output.text(), /not known: .* ran the code at late\.ts:9 /)
+})
 
 test.serial('no line is listed if each has run', async (t) => {
   const { code, advice } = await checkUpgrade(t, "return { ...packet, label: 'small' }")

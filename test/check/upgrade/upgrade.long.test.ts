@@ -81,7 +81,7 @@ const verdicts: readonly (readonly [keyof typeof changes, number, RegExp, ...str
   [
     'markedInforms',
     3,
-    /upgrade: not known: no mix of this check reaches .*INFORM/,
+    /upgrade: not known: no mixed-version ensemble of this check took .*INFORM/,
     '--observers',
     '0',
     ...calm,
@@ -189,10 +189,10 @@ test.serial('no order is named beside a part that was never mixed', async (t) =>
   )
   t.regex(
     request.text,
-    /upgrade: not known: no model of this check mixes versions of session, and in some mix/,
+    /upgrade: not known: no model of this check mixes versions of session. Besides, in some mix/,
   )
   const transition = await run(fileOf(t, 'hintNeverSent'), '--upgrade', ...calm)
-  t.regex(transition.text, /upgrade: not known: no mix of this check reaches .*leader: HINT/)
+  t.regex(transition.text, /upgrade: not known: no mixed-version ensemble of this check took .*leader: HINT/)
   t.deepEqual([request.code, transition.code], [1, 3])
 })
 
@@ -223,7 +223,7 @@ test.serial('a safe order has been explored in the small corners', async (t) => 
     await checkWith(engine, [...args, '--workers', '1', '--verbose'], output, new AbortController().signal),
     0,
   )
-  t.regex(output.text(), /^every mix: no violation in ensemble, in all states .* 2 servers 1\/[5-8]\/0$/m)
+  t.regex(output.text(), /^every mix: holds in ensemble, servers 2, epochs 1, transactions [5-8]; /m)
 })
 
 test.serial('a variant that fails by itself gets no advice, and the output says why', async (t) => {

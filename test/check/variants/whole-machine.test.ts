@@ -32,10 +32,14 @@ for (const id of new Set(systems.flatMap(({ machines }) => machines)))
     )
     const change = chain(
       patch({ context: { added: [] } }),
-      provide({ guards: Object.fromEntries(watched) as never }),
+      // The service's other guards are built on submodels, which this copy of its machine lacks.
+      provide({
+        guards: Object.fromEntries(
+          watched.filter(([name]) => id !== 'service' || name === 'isOpen'),
+        ) as never,
+      }),
     )
-    if (['server', 'restoration', 'service'].includes(id))
-      return void t.regex(refusal(id, change)!, /`context`/)
+    if (['server', 'restoration'].includes(id)) return void t.regex(refusal(id, change)!, /`context`/)
     t.is(refusal(id, change), null)
     const system =
       systems.find(({ machines }) => machines[0] === id) ??
@@ -54,6 +58,7 @@ test('a change that a model can’t run is refused before the check, also where 
   t.regex(refusal('watcher', add({ states: { watching: later } }))!, /^machine watcher\.watching: `after`/)
   t.regex(refusal('service', add({ states: { requests: later } }))!, /^machine service\.requests: `after`/)
   t.regex(refusal('service', add({ states: { requests: { entry: assign({}) as never } } }))!, /`entry`/)
+  t.regex(refusal('service', patch({ context: { now: 5 } }))!, /`context` would have no effect/)
   t.regex(refusal('server', patch({ initial: 'looking' }))!, /`initial` would have no effect/)
   t.regex(refusal('lock', add({ on: { X: { actions: raise({ type: 'Y' }) } } }))!, /^machine lock: .*raise/)
   t.throws(() => provide({ guard: {} } as never)(machineOf('lock')), { message: /no kind of function guard/ })

@@ -1,4 +1,4 @@
-/** The table of releases in docs/findings.md says what runs show. The gate runs a sample of the column of the release under test. */
+/** The table of releases in docs/deviations.md says what runs show. The gate runs a sample of the rows on the release under test. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
@@ -7,15 +7,15 @@ import { atNight, ifInstalled, rotate } from '../../support/skips.js'
 import { apacheRelease, isApacheInstalled } from '../apache.js'
 import { type Finding, findings } from './known-findings.js'
 import { validateCases, killing } from './probes.js'
-import { absent, findingsPage, observeCell, present, readCell, withTable } from './release-table.js'
+import { findingsPage, observeFinding, readReleases, withTable } from './release-table.js'
 
 const page = readFileSync(findingsPage, 'utf8')
 
-test('the table of releases has each finding, with a verdict in each cell', (t) => {
-  const renewed = withTable(page, (finding, release) => {
-    const cell = readCell(page, finding, release) ?? 'not run'
-    t.true([present, absent(finding)].includes(cell), `${finding.rule} on ${release}: ${cell}`)
-    return cell
+test('the table of releases has each finding, with a release that shows it', (t) => {
+  const renewed = withTable(page, (finding) => {
+    const releases = readReleases(page, finding)
+    t.not(releases.length, 0, finding.title)
+    return releases
   })
   t.is(page, renewed, 'run npm run generate findings')
 })
@@ -60,12 +60,12 @@ const patientTries = 30
 
 function compare(declare: typeof test.serial, finding: Finding): void {
   declare(
-    `${finding.rule}: docs/findings.md is right about ${apacheRelease}: ${finding.title}`,
+    `${finding.rule}: docs/deviations.md is right about ${apacheRelease}: ${finding.title}`,
     async (t) => {
       t.timeout(900_000)
-      const cell = readCell(page, finding, apacheRelease)
-      const limit = finding.tries !== undefined && cell === present ? patientTries : undefined
-      t.is<string | undefined, string | undefined>(await observeCell(finding, apacheRelease, limit), cell)
+      const isListed = readReleases(page, finding).includes(apacheRelease)
+      const limit = finding.tries !== undefined && isListed ? patientTries : undefined
+      t.is(await observeFinding(finding, apacheRelease, limit), isListed)
     },
   )
 }

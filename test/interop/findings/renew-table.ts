@@ -1,12 +1,12 @@
 /**
- * `npm run generate findings`: runs each finding on each release, and renews their table in docs/findings.md.
- * Arguments select rules and releases, such as `BROADCAST-61 3.9.6`. Other cells stay.
+ * `npm run generate findings`: runs each finding on each release, and renews their table in docs/deviations.md.
+ * Arguments select rules and releases, such as `BROADCAST-61 3.9.6`. Other results stay, and so does that of a run without a verdict.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { apacheReleases } from '../../../tools/install/apache-releases.js'
 import { canRun } from '../apache.js'
 import { findings } from './known-findings.js'
-import { findingsPage, observeCell, readCell, withTable } from './release-table.js'
+import { findingsPage, observeFinding, readReleases, withTable } from './release-table.js'
 
 const asked = process.argv.slice(2)
 const names: readonly string[] = [...apacheReleases, ...findings.map(({ rule }) => rule)]
@@ -24,15 +24,18 @@ if (!canRun(...releases)) throw new Error(`not all of ${releases.join(', ')} are
 
 for (const release of releases)
   for (const finding of select(findings, ({ rule }) => rule)) {
-    const cell = await observeCell(finding, release).catch((error: unknown) => {
+    const isShown = await observeFinding(finding, release).catch((error: unknown) => {
       process.stderr.write(`${String(error)}\n`)
       process.exitCode = 1
-      return 'no verdict'
     })
-    process.stdout.write(`${release} ${finding.rule}, ${finding.title}: ${cell}\n`)
+    const verdict = isShown === undefined ? 'no verdict' : isShown ? 'observed' : 'not observed'
+    process.stdout.write(`${release} ${finding.rule}, ${finding.title}: ${verdict}\n`)
+    if (isShown === undefined) continue
     const page = readFileSync(findingsPage, 'utf8')
-    const renewed = withTable(page, (row, column) =>
-      row === finding && column === release ? cell : (readCell(page, row, column) ?? 'not run'),
+    const renewed = withTable(page, (row) =>
+      apacheReleases.filter((each) =>
+        row === finding && each === release ? isShown : readReleases(page, row).includes(each),
+      ),
     )
     writeFileSync(findingsPage, renewed)
   }

@@ -75,7 +75,7 @@ function sessionEvents(server: number, isDetached: boolean): readonly CausedEven
   const touch = [...leaveConnection, wait(1), send('a', 'read'), wait(1), send('a', 'auth')]
   return [
     { type: 'CREATED', commands: takeEffect },
-    { type: 'DISCONNECT', commands: [disconnect('a')] },
+    { type: 'DISCONNECT', now: 0, commands: [disconnect('a')] },
     { ...handshake, passwd: passwordOf(1n), commands: [renew('a', server, { timeOut: 8000 })] },
     { ...handshake, passwd: new Uint8Array(16), commands: [renew('b', server, { oddity: 'wrongPassword' })] },
     { type: 'TOUCH', now: 0, commands: [...touch, wait(3)] },

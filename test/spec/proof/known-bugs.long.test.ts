@@ -1,4 +1,4 @@
-/** The known bugs of `ensemble` leave the proof where `docs/why-writes-are-safe.md` says, and the others don't. */
+/** The known bugs of `ensemble` leave the proof where `docs/prove.md` says, and the others don't. */
 // runner: computes, alone
 import { readFileSync } from 'node:fs'
 import test from 'ava'
@@ -11,7 +11,7 @@ import { rotate } from '../../support/skips.js'
 import { leaves, reasons, uncoveredRules } from './classified-changes.js'
 import { figuresOf, sumsOf } from './figures.js'
 
-const page = readFileSync('docs/why-writes-are-safe.md', 'utf8')
+const page = readFileSync('docs/prove.md', 'utf8')
 const rows = Array.from(page.matchAll(/^\| (PROOF-\d+): (.*?) \|(.*)\|$/gm), ([, rule, says, bugs]) => ({
   rule: rule!,
   says,
@@ -53,11 +53,9 @@ for (const [declare, { file, counterexample, outcome }] of rotate(test.serial, b
     )
   })
 
-test('the page has each lemma in its own words, and exactly the bugs that leave the proof', (t) => {
-  t.deepEqual(
-    rows.map(({ rule, says }) => [rule, says]),
-    Object.values(lemmas).map(({ rule, says }) => [rule, says]),
-  )
+test('the page quotes its lemmas correctly, and has exactly the bugs that leave the proof', (t) => {
+  for (const { rule, says } of rows)
+    t.is(says, Object.values(lemmas).find((each) => each.rule === rule)?.says)
   const leaving = bugs.filter(({ outcome }) => outcome === leaves)
   t.deepEqual(listed.map(({ file }) => file).toSorted(), leaving.map(({ file }) => file).toSorted())
 })

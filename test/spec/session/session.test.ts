@@ -144,7 +144,7 @@ const show = (_key: string, value: unknown): unknown => (typeof value === 'bigin
 const alphabet: SessionEvents[] = [
   { type: 'CREATED' },
   { type: 'TOUCH', now: 1000 },
-  { type: 'DISCONNECT' },
+  { type: 'DISCONNECT', now: 0 },
   { type: 'RENEW', passwd: passwordOf(1n), asked: 300, connection: 2, now: 1000 },
   { type: 'RENEW', passwd: wrong, asked: 300, connection: 2, now: 1000 },
   { type: 'CHECK_EXPIRY', now: 1100 },

@@ -3,9 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { knownBugs } from '../../../tools/check/known-bugs.js'
-import { bugFolder, root, table, variantFile } from '../../../tools/checkout.js'
-import { formatBounds, recordedOf } from '../../../tools/check/known-bugs-page.js'
+import { knownBugs, readStateCounts } from '../../../tools/check/known-bugs.js'
+import { bugFolder, root, variantFile } from '../../../tools/checkout.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { replayWith } from '../../../src/cli/replay/replay-command.js'
 import { engine } from '../../../src/check/io/engine.js'
@@ -15,7 +14,6 @@ import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
 
 process.chdir(root)
-const page = readFileSync(table, 'utf8')
 
 for (const id of knownBugs()) {
   const kept = readCounterexampleFile(join(bugFolder, `${id}.txt`))
@@ -46,11 +44,9 @@ for (const id of knownBugs()) {
     )
   })
 
-  test(`${id}: the page of known bugs has it, with its bounds`, async (t) => {
-    const { bounds, forbidden } = await loadVariant(variantFile(id))
-    const recorded = recordedOf(page, id)
-    t.is(recorded?.depth, kept.steps.length)
-    t.true(page.includes(formatBounds(bounds)))
+  test(`${id}: it has a description, contradicts a rule, and its search has a recorded size`, async (t) => {
+    const { forbidden } = await loadVariant(variantFile(id))
+    t.true(id in readStateCounts(), 'run npm run task bugs')
     t.true(forbidden.length > 0)
     t.true(readFileSync(join(root, 'spec/variants/README.md'), 'utf8').includes(`### ${id}\n`))
   })

@@ -3,12 +3,13 @@
 import { existsSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { rules, specPage } from '../../../src/base/io/read-rules.js'
-import { readSpecPage } from '../../../src/base/rules/spec-page.js'
 import { knownBugs } from '../../../src/postmortem/causes/known-bugs.js'
 import { buildBugLists } from '../../../tools/generate/bug-lists.js'
 import { groupBugs } from '../../../tools/traceability/apache-bugs.js'
 import { apacheReleases } from '../../../tools/install/apache-releases.js'
 import { parseDeviations, parseRepairs } from '../../../tools/traceability/deviation-notes.js'
+import { findings } from '../../interop/findings/known-findings.js'
+import { findingsPage, readReleases } from '../../interop/findings/release-table.js'
 
 const deviationsOf = (id: string) => parseDeviations(rules().get(id)!)
 const parse = (note: string) => parseDeviations({ id: 'LAMP-1', text: `It shines.\n\n> ${note}` })
@@ -18,7 +19,7 @@ const parseBug = (harm: string, name: string, rest = 'Advice: Wait.') =>
 const listBugs = () => groupBugs([...rules().values()].flatMap(parseDeviations))
 
 test('a deviation note has its evidence and its fields', (t) => {
-  const evidence = 'Observed in 3.8.0, 3.8.7; read in 3.9.5; ZOOKEEPER-1, CVE-2-3; docs/findings.md#lamps'
+  const evidence = 'Observed in 3.8.0, 3.8.7; read in 3.9.5; ZOOKEEPER-1, CVE-2-3'
   const fields =
     'Harm: unavailable. Code: `Lamp.run`, `Lamp.Bulb.glow`. Bug: Flicker. Fixed: 3.9.6. Animation: docs/bugs/lamp.txt. Advice: Wait. Retry.'
   t.deepEqual(parse(`Deviation: (a, b) It blinks (often). (${evidence})\n> ${fields}`), [
@@ -28,7 +29,6 @@ test('a deviation note has its evidence and its fields', (t) => {
       observed: ['3.8.0', '3.8.7'],
       read: ['3.9.5'],
       issues: ['ZOOKEEPER-1', 'CVE-2-3'],
-      section: 'lamps',
       harm: 'unavailable',
       code: ['Lamp.run', 'Lamp.Bulb.glow'],
       bug: 'Flicker',
@@ -95,22 +95,22 @@ test('the notes of one bug must agree', (t) => {
     t.throws(() => groupBugs([...parseBug('loses data', 'Fire'), ...other]), { message: /expected one note/ })
 })
 
-test('the lists of Apache’s bugs are fresh (npm run generate deviations)', (t) => {
-  for (const [path, page] of buildBugLists()) t.is(readFileSync(path, 'utf8'), page, path)
+test('the lists of Apache’s bugs are fresh (npm run generate deviations)', async (t) => {
+  for (const [path, page] of await buildBugLists()) t.is(readFileSync(path, 'utf8'), page, path)
 })
 
 test('the guides for operators have the losses by reconfig that runs have shown', (t) => {
-  const sections = [
-    'promoted-observers',
-    'skipped-configurations',
-    'pending-configurations-of-joiners',
-    'configurations-forgotten-at-the-second-start',
+  const names = [
+    'A promoted observer leads without acknowledged writes',
+    'A connecting follower skips a configuration',
+    'A joining server activates an uncommitted configuration',
+    'A second start forgets a pending configuration',
   ]
   const bugs = listBugs()
-  for (const section of sections) {
-    const { advice } = bugs.find((bug) => bug.section === section)!
+  for (const name of names) {
+    const { advice } = bugs.find((bug) => bug.name === name)!
     for (const guide of ['deviations', 'changing-members'])
-      t.true(specPage(`docs/${guide}.md`).includes(advice), `${guide}: ${section}`)
+      t.true(specPage(`docs/${guide}.md`).includes(advice), `${guide}: ${name}`)
   }
 })
 
@@ -122,12 +122,15 @@ test('a bug’s animation exists, and the post-mortem knows the same fixes', (t)
   }
 })
 
-test('each finding has a note with exactly the releases that showed it', (t) => {
-  const findings = readSpecPage(specPage('docs/findings.md')).rows.filter(({ cells }) => 'finding' in cells)
-  for (const { cells } of findings) {
-    const shown = apacheReleases.filter((release) => cells[release] === '**yes**').join()
-    const noted = deviationsOf(cells['rule']!).map(({ observed }) => observed.join())
-    t.true(noted.includes(shown), `${cells['rule']}: ${cells['finding']}`)
+test('each finding has a note with exactly the releases that showed it, and the name of its bug', (t) => {
+  for (const finding of findings) {
+    const { rule, title } = finding
+    const shown = readReleases(specPage(findingsPage), finding).join()
+    const notes = deviationsOf(rule).filter(({ observed }) => observed.join() === shown)
+    t.true(
+      notes.some(({ bug, advice }) => bug === undefined || bug === title || advice!.startsWith('See ')),
+      `${rule}: ${title}`,
+    )
   }
 })
 

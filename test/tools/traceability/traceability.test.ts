@@ -30,7 +30,10 @@ const files = [
   { path: 'tools/mutants/list/tree.ts', text: `rules: ['${c}']` },
   { path: 'src/simulate/ensemble/judge/order.ts', text: `throw new Violation('${c}')` },
   { path: 'src/check/io/load.ts', text: `// ${c}` },
-  { path: 'test/core/tree/apply.test.ts', text: `test('${a}: …')  test('LAMP-1')` },
+  {
+    path: 'test/core/tree/apply.test.ts',
+    text: `\ntest('${a}: …', (t) => {})\ntest('LAMP-1: …', (t) => {})`,
+  },
 ]
 
 const ofCheckout = traceRules(readCheckout(checkout))
@@ -45,12 +48,12 @@ test('a rule is traced to the files that name it, by form', (t) => {
     id: a,
     text: 'A node MUST be where it is.',
     prose: 'spec/tree/README.md',
-    files: {
-      machine: ['spec/tree/tree-machine.ts'],
-      code: ['src/core/tree/apply.ts'],
-      test: ['test/core/tree/apply.test.ts'],
-      scenario: ['spec/tree/scenarios/one.txt'],
-      case: ['spec/tree/cases/one.txt'],
+    places: {
+      machine: [{ path: 'spec/tree/tree-machine.ts', line: 1 }],
+      code: [{ path: 'src/core/tree/apply.ts', line: 1 }],
+      test: [{ path: 'test/core/tree/apply.test.ts', line: 2 }],
+      scenario: [{ path: 'spec/tree/scenarios/one.txt', line: 1 }],
+      case: [{ path: 'spec/tree/cases/one.txt', line: 1 }],
     },
   })
   t.deepEqual([undefinedIds, twice], [[], []])
@@ -88,15 +91,47 @@ test('the checklist has a section’s heading and lead-in, whose links still wor
   t.true(page.includes('See [this](../spec/quorum/README.md#weights) and [that](../spec/tree/README.md).'))
 })
 
-test('a scenario is a test; a test may name a run of rules', (t) => {
+test('a scenario stands in for a test only if it runs on the server', (t) => {
+  const ofSpec = { path: 'spec/election/scenarios/two.txt', text: b }
+  t.true(holesOf(traceRules([...files, ofSpec]).rules[1]!).includes('test'))
   const scenario = { path: 'spec/tree/scenarios/two.txt', text: b }
   t.deepEqual(traceRules([...files, scenario]).rules.map((each) => holesOf(each))[1], ['machine', 'case'])
-  const run = {
-    path: 'test/core/acl/a.test.ts',
-    text: `test('${rule('ACL', 9990)} to ${rule('ACL', 9995)}: all')`,
-  }
-  const traced = traceRules([...files, run])
-  t.deepEqual(traced.rules[2]?.files.test, ['test/core/acl/a.test.ts'])
+})
+
+/** The tests that a rule gets from one more file. */
+const testsFrom = (path: string, text: string, of = c) =>
+  traceRules([...files, { path, text }]).rules.find(({ id }) => id === of)!.places.test
+
+test('a test counts only if its title begins with the id, and the link leads to that title', (t) => {
+  const path = 'test/server/a.test.ts'
+  t.deepEqual(testsFrom(path, `// ${c}\ninGate(test)(\n  '${a}, ${c}b: both',\n  async (t) => {},\n)`), [
+    { path, line: 3 },
+  ])
+  for (const text of [
+    `// ${c}: a comment`,
+    `test('it works (${c})', (t) => {})`,
+    `test('${c} to ${rule('ACL', 9995)}: all', (t) => {})`,
+    `test('a sample', (t) => t.true(isSkipped('${c}: x', 'why')))`,
+  ])
+    t.deepEqual(testsFrom(path, text), [], text)
+})
+
+test('a model test counts for the rules that it is measured to take, and is marked', (t) => {
+  const path = 'test/model/a.test.ts'
+  t.deepEqual(testsFrom(path, `assertTaken(t, coverage.rules(machine), \`${a}\n${c}\`)`), [
+    { path, line: 2, isModelTest: true },
+  ])
+})
+
+test('tests of tools never count, and tests of the spec only where nothing implements the rule', (t) => {
+  const count = (directory: string, id: string, others = files) =>
+    traceRules([
+      ...others,
+      { path: `test/${directory}/a.test.ts`, text: `test('${id}: x', (t) => {})` },
+    ]).rules.find((each) => each.id === id)!.places.test.length
+  for (const directory of ['conform', 'site', 'diagram', 'tools', 'spec', 'check'])
+    t.deepEqual([count(directory, b), count(directory, c)], [0, 0], directory)
+  t.is(count('spec', b, files.slice(0, 1)), 1)
 })
 
 test('a form that a rule lacks for a reason is no hole; a reason for what is there is stale', (t) => {

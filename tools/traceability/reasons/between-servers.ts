@@ -161,8 +161,8 @@ export const betweenServers: readonly Reason[] = [
   },
   {
     rules: ['ELECTION-78'],
-    forms: ['machine', 'code', 'test'],
-    because: "it describes Apache's releases, and requires nothing of a server",
+    forms: ['machine'],
+    because: concernsBytes,
   },
   {
     rules: ['BROADCAST-69'],

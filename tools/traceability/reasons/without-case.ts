@@ -35,7 +35,6 @@ const unobservable = toReasons([
     "it leaves the server a choice, or doesn't concern servers",
     'SERVICE-16 SESSION-12 SESSION-14 SESSION-15 TREE-89',
   ],
-  ['it concerns clients', 'SESSION-22'],
   ['it concerns resources, which no answer shows', 'WATCHER-82 WIRE-12 WIRE-81 WIRE-84 WIRE-85 WIRE-87'],
   ['no client can create such a list', 'ACL-21'],
 ])

@@ -21,7 +21,7 @@ import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js
 
 export const membersBounds = {
   writes: { default: 1, about: 'writes of clients' },
-  crashes: { default: 0, about: 'crashes; a crashed server may restart', fault: true },
+  crashes: { default: 1, about: 'crashes; a crashed server may restart', fault: true },
   messages: { default: false, about: 'explore message by message: the same verdicts with many more states' },
 } satisfies BoundOptions
 

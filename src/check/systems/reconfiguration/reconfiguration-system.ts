@@ -81,7 +81,7 @@ type OperatorCost = 'edits' | 'overrides'
 type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, WorldWithBudget, Seen, OwnView>
 
 export function reconfiguration(
-  given: Partial<ReconfigurationBounds & OperatorBounds> = {},
+  given: Partial<ReconfigurationBounds & OperatorBounds> & { readonly without?: string } = {},
   variant?: Variant,
   buildNetwork = networkFor(given),
 ): ReconfigurationNetwork {
@@ -96,6 +96,7 @@ export function reconfiguration(
     snap,
     anyTie: true,
     ownLists: late,
+    without: given.without,
   }
   const network = buildNetwork(machinesOf(variant, coverage), setup)
   const voters = members[0].participants

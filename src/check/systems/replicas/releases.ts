@@ -1,5 +1,9 @@
 /** Builds the two versions of the model `replicas` from a variant and its `from`, and records which of their differences a run shows. */
-import { recoveryMachine } from '../../../../spec/files/recovery-machine.js'
+import {
+  type RecoveryContext,
+  type RecoveryEvent,
+  recoveryMachine,
+} from '../../../../spec/files/recovery-machine.js'
 import { apacheReactions, type Release, type Releases } from '../../../../spec/files/replicas/release.js'
 import { findError } from '../../../../spec/files/replicas/serve-replicated.js'
 import type { Evaluation } from '../../../../spec/tree/tree-types.js'
@@ -8,6 +12,7 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import type { Coverage } from '../../coverage/coverage.js'
+import { MachineFailure } from '../../coverage/pure-steps.js'
 import { keepsField } from '../../upgrade/dropped-fields.js'
 import { decidingMachines, findDifferingKeys, replicatedMachines } from '../../upgrade/replicated-parts.js'
 import { variedService } from '../varied/varied-service.js'
@@ -59,6 +64,7 @@ export function buildReleases(variant: Variant | undefined, coverage: Coverage):
       step(...args) {
         const step = own.recovery.step(...args)
         record(replays, () => isOtherStep(step, () => other.recovery.step(...args)))
+        if (args[2].type === 'COMMIT') requireSameWhileSaving(own, args[1], args[2], step)
         return step
       },
     },
@@ -82,6 +88,21 @@ export function buildReleases(variant: Variant | undefined, coverage: Coverage):
 }
 
 type Step = ReturnType<Release['recovery']['step']>
+
+/** The model's leader proposes between snapshots. That stands for a proposal during one only if it logs the same there. */
+function requireSameWhileSaving(
+  { recovery }: Release,
+  memory: RecoveryContext,
+  commit: RecoveryEvent,
+  step: Step,
+): void {
+  const saving = recovery.step('serving', recovery.initial().context, { type: 'SNAPSHOT' })
+  const same = saving && recovery.step(saving.value, memory, commit)
+  if (same && !isSameValue(same.context.log, step?.context.log))
+    throw new MachineFailure(
+      "machine recovery: the check of an upgrade can't mix a change that logs other transactions during a snapshot",
+    )
+}
 
 /** The other machine throws if it lacks the state or a variable, which is a difference too. */
 function isOtherStep(step: Step, byOther: () => Step): boolean {

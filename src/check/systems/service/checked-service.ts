@@ -2,6 +2,8 @@
  * The step function of the checker's model `service` (one abstract ZooKeeper), with its oracles. It checks each step against the
  * guarantees and contracts. For a variant (a user's change of the spec), it also compares the step with the unchanged spec's.
  */
+import type { Fields } from '../../../../spec/notation/added-fields.js'
+import { addedToService } from '../../../../spec/service/added-to-service.js'
 import type { ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
@@ -10,6 +12,7 @@ import type { Settings, ZnodeChange } from '../../../../spec/tree/tree-types.js'
 import { isNewRequest } from '../../../../spec/variants/new-requests.js'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { firstContext } from '../../../core/machine/compile-pure.js'
 import { steady } from '../../../core/machine/compile-steady.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import type { Coverage } from '../../coverage/coverage.js'
@@ -65,6 +68,8 @@ const lifting: Readonly<Record<string, readonly string[]>> = {
 export class CheckedService {
   /** Everything that a step can violate. */
   readonly statements: readonly Statement[]
+  /** The first values of the variables that the variant adds to the service. */
+  readonly variables: Fields
   /** The variant's machine `service` and the spec's. Both run the variant's subsystems, which report their differences. */
   private readonly observed: Sides
   /** The same without counts and reports. */
@@ -85,6 +90,7 @@ export class CheckedService {
     const onDifference = (difference: StepViolation) => void this.differences.push(difference)
     const { machine } = variedService(variant, { coverage, onDifference })
     this.observed = { variant: coveredSteady(machine, variant, coverage), spec: steady(machine) }
+    this.variables = addedToService(firstContext(varied(machine, variant), undefined))
     this.unchangedEvents = variant?.machines['service'] && findUnchangedEvents(coverage)
     const unobserved = variedService(variant)
     this.sides = { variant: steady(varied(unobserved.machine, variant)), spec: steady(unobserved.machine) }

@@ -13,6 +13,7 @@ import {
   address,
   bare,
   connectionOf,
+  decodeAdded,
   later,
   now,
   passwdOf,
@@ -33,7 +34,8 @@ export function decode(state: ServiceView, silentClient?: number): Service<Watch
   const data = new Map<string, Map<number, 'standard'>>()
   state.clients.forEach((client, at) => {
     const id = sessionOf(at)
-    client.connections.forEach(({ isOpen, waiting, watched }, place) => {
+    client.connections.forEach((plain, place) => {
+      const { isOpen, waiting, watched } = plain
       const connection = connectionOf(at, place)
       const asked = waiting.map(({ xid, letter, isLate }) => ({
         xid: letter === setWatches ? Xid.setWatches : xid,
@@ -42,13 +44,21 @@ export function decode(state: ServiceView, silentClient?: number): Service<Watch
       }))
       const identities = [{ scheme: 'ip', id: address }]
       const life = isOpen ? 'open' : 'gone'
-      connections.set(connection, { id: connection, session: id, identities, waiting: asked, life })
+      connections.set(connection, {
+        ...decodeAdded(plain),
+        id: connection,
+        session: id,
+        identities,
+        waiting: asked,
+        life,
+      })
       for (const path of watched)
         data.set(path, new Map(data.get(path) ?? []).set(connection, 'standard' as const))
     })
     if (client.session !== 'living' && client.session !== 'given up') return
     const open = client.connections.findLastIndex(({ isOpen }) => isOpen)
     sessions.set(id, {
+      ...decodeAdded(client),
       id,
       passwd: passwdOf(id),
       timeOut,
@@ -64,6 +74,7 @@ export function decode(state: ServiceView, silentClient?: number): Service<Watch
   const watches = { data, child: new Map() }
   return {
     ...start,
+    ...decodeAdded(state),
     now,
     zxid,
     tree: withDetails(treeOf(state.nodes), state),

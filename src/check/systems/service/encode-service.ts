@@ -1,4 +1,9 @@
 /** Abstracts the spec's `Service` to the checker's compact state (`plain-state.ts`), with ranks in place of zxids and xids. */
+import {
+  addedToConnection,
+  addedToService,
+  addedToSession,
+} from '../../../../spec/service/added-to-service.js'
 import type { Service, Waiting } from '../../../../spec/service/service-state.js'
 import { containerOwner } from '../../../../spec/tree/owners.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
@@ -8,6 +13,7 @@ import { encodeStamps } from '../tree/stamps.js'
 import { clientRequests, setWatches, watchable } from './client-requests.js'
 import {
   bare,
+  encodeAdded,
   read,
   sessionOf,
   type NodeDetails,
@@ -57,7 +63,14 @@ export function encode(
     return JSON.stringify(encodeClient(after, each, at, order))
   })
   const nodes = encodeNodes(after.tree, watchedPaths, order)
-  return { nodes, zxid: order.get(after.zxid)!, clients, left, ...(details && { details }) }
+  return {
+    nodes,
+    zxid: order.get(after.zxid)!,
+    clients,
+    left,
+    ...(details && { details }),
+    ...encodeAdded(addedToService(after)),
+  }
 }
 
 function encodeDetails(tree: Tree): Readonly<Record<string, NodeDetails>> {
@@ -109,9 +122,9 @@ function encodeClient(
   const xids = relevant.flatMap(({ waiting }) => waiting.filter(hasEffect).map(({ xid }) => xid))
   const rankOfServed = [...new Set(xids)].filter((xid) => xid < served).length
   const places = new Map([...new Set([...xids, served])].sort((a, b) => a - b).map((xid, n) => [xid, n]))
-  const connections = relevant.map(({ id, life, waiting }) => ({
-    isOpen: life === 'open',
-    waiting: waiting.map(({ xid, request, isLate }) => {
+  const connections = relevant.map((connection) => ({
+    isOpen: connection.life === 'open',
+    waiting: connection.waiting.map(({ xid, request, isLate }) => {
       // A request is stored as its index in `clientRequests`.
       const letter =
         request.op === 'setWatches'
@@ -119,7 +132,8 @@ function encodeClient(
           : clientRequests.findIndex((each) => each.request === request)
       return { xid: letter === setWatches ? 0 : places.get(xid)! - rankOfServed, letter, isLate }
     }),
-    watched: watchedBy(after.watches.data, id),
+    watched: watchedBy(after.watches.data, connection.id),
+    ...encodeAdded(addedToConnection(connection)),
   }))
   if (session === undefined) return { session: started ? 'over' : 'none', seen: 0, connections, watches: [] }
   return {
@@ -128,6 +142,7 @@ function encodeClient(
     seen: watches.length === 0 ? 0 : order.get(session.seen)!,
     connections,
     watches,
+    ...encodeAdded(addedToSession(session)),
   }
 }
 

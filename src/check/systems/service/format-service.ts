@@ -3,9 +3,11 @@ import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { ErrorCode, EventType, type WatcherEvent } from '../../../../spec/vocabulary/index.js'
 import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import type { ToldMessage } from '../../model/model.js'
+import type { Fields } from '../../values/canonical.js'
+import { toText } from '../../values/user-values.js'
 import { formatCode, formatError } from '../format-codes.js'
-import { formatRequest } from '../tree/format-tree.js'
-import type { PlainClient, ServiceView } from './plain-state.js'
+import { formatRequest, formatRequestOn } from '../tree/format-tree.js'
+import { decodeAdded, type PlainClient, type ServiceView } from './plain-state.js'
 import { servedIn, type ServiceTransition } from './taken.js'
 import { formatLetter } from './service-actions.js'
 
@@ -20,6 +22,15 @@ export const formatEvent = ({ type, path }: WatcherEvent): string => `${formatCo
 export function formatCause(transition: ServiceTransition): string {
   const served = servedIn(transition)
   return served === undefined ? transition.event.type : formatRequest(served.request as Operation)
+}
+
+/** {@link formatCause} with the tree that a request finds. */
+export function formatExample(transition: ServiceTransition): string {
+  const served = servedIn(transition)
+  const { tree, settings } = transition.before
+  return served
+    ? formatRequestOn(tree, served.request as Operation, served.by, settings)
+    : transition.event.type
 }
 
 /** The messages between clients and the service, which is the last process. */
@@ -79,11 +90,17 @@ export function formatService(state: ServiceView): Readonly<Record<string, strin
       .join('; '),
   }
   state.clients.forEach((client, at) => (shown[`client ${at + 1}`] = formatClient(client)))
-  shown['requests left'] = String(state.left)
-  return shown
+  return { ...shown, ...showVariables(decodeAdded(state)), 'requests left': String(state.left) }
 }
 
-function formatClient({ session, connections, watches }: PlainClient): string {
+export const showVariables = (fields: Fields): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, toText(value)]))
+
+export const listVariables = (fields: Fields): readonly string[] =>
+  Object.entries(showVariables(fields)).map((each) => each.join(' '))
+
+function formatClient(client: PlainClient): string {
+  const { session, connections, watches } = client
   const said: string[] = [session === 'none' ? 'no session yet' : `session ${session}`]
   for (const { isOpen, waiting, watched } of connections) {
     const asked = waiting.map(({ letter, isLate }) => `${formatLetter(letter)}${isLate ? ' (late)' : ''}`)
@@ -93,5 +110,5 @@ function formatClient({ session, connections, watches }: PlainClient): string {
     if (watched.length > 0) said.push(`watched ${watched.join(' ')}`)
   }
   if (watches.length > 0) said.push(`watches ${watches.map(({ path }) => path).join(' ')}`)
-  return said.join('; ')
+  return [...said, ...[client, ...connections].map(decodeAdded).flatMap(listVariables)].join('; ')
 }

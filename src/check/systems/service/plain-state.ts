@@ -6,6 +6,8 @@ import { emptyTree } from '../../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { passwordOf } from '../../../../spec/session/password.js'
 import type { Acl, Bytes, SessionId } from '../../../../spec/vocabulary/index.js'
+import type { Fields } from '../../values/canonical.js'
+import { fromPlain, toPlain } from '../../values/user-values.js'
 import type { StepViolation } from '../statements.js'
 import type { Stamps } from '../tree/stamps.js'
 import type { ClientWatch } from './client-watches.js'
@@ -37,8 +39,18 @@ interface PlainPendingRequest {
   readonly isLate: boolean
 }
 
+/** A record with the variables that a variant adds to it, as plain data. `added` is absent if there are none. */
+export interface WithAdded {
+  readonly added?: unknown
+}
+
+export const encodeAdded = (fields: Fields): WithAdded =>
+  Object.keys(fields).length === 0 ? {} : { added: toPlain(fields) }
+
+export const decodeAdded = ({ added = {} }: WithAdded): Fields => fromPlain(added) as Fields
+
 /** An open connection, or one with waiting requests. */
-export interface PlainConnection {
+export interface PlainConnection extends WithAdded {
   readonly isOpen: boolean
   readonly waiting: readonly PlainPendingRequest[]
   /** The watches that the service has for it. */
@@ -46,7 +58,7 @@ export interface PlainConnection {
 }
 
 /** A client with its session, its connections (oldest first) and its knowledge. */
-export interface PlainClient {
+export interface PlainClient extends WithAdded {
   readonly session: 'none' | 'living' | 'given up' | 'over'
   /** A state of a variant's machine `session` that the other fields don't imply. */
   readonly state?: string
@@ -58,7 +70,7 @@ export interface PlainClient {
 }
 
 /** The state as the model reads it. */
-export interface ServiceView {
+export interface ServiceView extends WithAdded {
   readonly nodes: readonly PlainNode[]
   /** By path. Present if a variant's invariants may read them; the zxids up to the tree's last change then are no ranks. */
   readonly details?: Readonly<Record<string, NodeDetails>>
@@ -70,7 +82,7 @@ export interface ServiceView {
 }
 
 /** The stored state. Its parts are JSON texts, which can be compared fast. */
-export interface ServiceState extends Pick<ServiceView, 'details'> {
+export interface ServiceState extends Pick<ServiceView, 'details' | 'added'> {
   readonly nodes: string
   readonly zxid: number
   readonly clients: readonly string[]
@@ -111,8 +123,9 @@ export const settings: Settings = {
   enforceQuota: false,
   superDigest: null,
   tickTime: 2000,
-  minSessionTimeout: timeOut,
-  maxSessionTimeout: timeOut,
+  // The limits differ from the timeout, so that a change which uses one of them has an effect.
+  minSessionTimeout: timeOut / 2,
+  maxSessionTimeout: timeOut * 2,
 }
 
 export const address = '127.0.0.1'

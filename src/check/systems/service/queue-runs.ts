@@ -21,6 +21,7 @@ import { allWatched, inOrder } from './guarantees.js'
 import { decode } from './decode-service.js'
 import { encode, watchedBy, type ClientState } from './encode-service.js'
 import {
+  encodeAdded,
   kept,
   now as start,
   sessionOf,
@@ -95,6 +96,7 @@ export function queueRuns(
     clients,
     left: requests,
     broken: [],
+    ...encodeAdded(checked.variables),
     ...(keepsDetails && firstHistory),
   })
   /** `actions` must run each action to see whether it is enabled. This caches the outcomes for `next`. */
@@ -269,8 +271,14 @@ function unwatched(service: Service<Watches>, states: readonly ClientState[]): r
 
 // Clients are interchangeable, so states that differ only in their names are one: the one with sorted clients.
 
+const hasVariables = (state: ServiceView): boolean =>
+  'added' in state ||
+  state.clients.some((client) => 'added' in client || client.connections.some((each) => 'added' in each))
+
 /** The old places of the clients, in their new order. */
 function canonicalPlaces(state: ServiceState): readonly number[] {
+  // A variant's variables may contain the ids of sessions, in unknown places.
+  if (hasVariables(viewOf(state))) return state.clients.map((_, at) => at)
   const nodes = nodesOf(state)
   const keyed = state.clients.map((client, at) => {
     const owned = nodes.filter(({ owner }) => owner === at + 1).map(({ path }) => path)

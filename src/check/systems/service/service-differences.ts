@@ -11,7 +11,7 @@ import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatCode } from '../format-codes.js'
 import { type StepViolation, comparison, differs } from '../statements.js'
 import { treeDifferences } from '../tree/tree-differences.js'
-import { formatCause, formatOutput } from './format-service.js'
+import { formatExample, formatOutput } from './format-service.js'
 import { isSameNotification, ruleOfEvent } from './notifications.js'
 import { notificationsIn, replyIn, servedIn, type ServiceStep, type ServiceTransition } from './taken.js'
 
@@ -94,7 +94,7 @@ function differ(
   const difference = {
     variant: { outcome: variant, rules: refusing },
     spec: { outcome: spec, rules: narrowFirst },
-    example: formatCause(transition),
+    example: formatExample(transition),
   }
   return differs(sameStep, difference, [...narrowFirst, ...refusing])
 }
@@ -179,7 +179,7 @@ function inTreeRequest(transition: ServiceTransition, sides: Sides): readonly St
     { zxid: before.zxid + 1n, now: event.now },
     before.settings,
   ]
-  return treeDifferences({ variant, spec }, asked, variant(...asked), () => formatCause(transition))
+  return treeDifferences({ variant, spec }, asked, variant(...asked), () => formatExample(transition))
 }
 
 function inNotifications(transition: ServiceTransition, expected: Service): readonly StepViolation[] {

@@ -61,7 +61,7 @@ export function eventOf(action: SessionStep, time: number): SessionEvents {
     case 'created':
       return { type: 'CREATED' }
     case 'disconnect':
-      return { type: 'DISCONNECT' }
+      return { type: 'DISCONNECT', now }
     case 'close':
       return { type: 'CLOSE' }
     case 'ended':

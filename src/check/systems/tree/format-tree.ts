@@ -1,4 +1,7 @@
 /** Formats requests and znodes for the counterexamples of the checker's models `tree` and `service`. */
+import { sessionOf } from '../../../../spec/tree/owners.js'
+import { emptyTree } from '../../../../spec/tree/tree-model.js'
+import type { Settings, Tree } from '../../../../spec/tree/tree-types.js'
 import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import {
   AddWatchMode,
@@ -52,6 +55,28 @@ function formatData(data: readonly number[]): string {
   const text = String.fromCharCode(...data)
   return /^[\w:]+$/.test(text) ? `"${text}"` : `[${data.join(' ')}]`
 }
+
+/**
+ * A request with the znodes that it finds. The client's own znodes have the longest description, so that the shortest example of a
+ * difference is the one that the client has done the least to cause.
+ */
+export function formatRequestOn(
+  tree: Tree,
+  request: Operation,
+  { sessionId }: { readonly sessionId: bigint },
+  settings: Settings,
+): string {
+  const nodes = [...tree].flatMap(([path, { ephemeralOwner }]) => {
+    if (builtIn.has(path)) return []
+    const owner = sessionOf(ephemeralOwner, settings)
+    return owner === undefined
+      ? path
+      : `${path} (${owner === sessionId ? "this client's own" : "another's"} ephemeral)`
+  })
+  return `${formatRequest(request)}, on ${nodes.sort().join(', ') || 'an empty tree'}`
+}
+
+const builtIn = emptyTree()
 
 export const formatNodes = (nodes: readonly TreeNode[]): string =>
   nodes

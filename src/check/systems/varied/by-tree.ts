@@ -10,7 +10,7 @@ import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
-import { formatRequest } from '../tree/format-tree.js'
+import { formatRequest, formatRequestOn } from '../tree/format-tree.js'
 import { type Evaluators, treeDifferences } from '../tree/tree-differences.js'
 import { accessByMachines } from './varied-machines.js'
 import { changes, type Observers, report, variedMachine } from './varied-steps.js'
@@ -85,7 +85,9 @@ export function evaluateByMachines(
     const args: Parameters<Evaluate> = [tree, request, by, at, withAcl(settings)]
     const found = sides.variant(...args)
     if (changes(variant, treeMachine))
-      report(observers, () => treeDifferences(sides, args, found, () => formatRequest(request as Operation)))
+      report(observers, () =>
+        treeDifferences(sides, args, found, () => formatRequestOn(tree, request as Operation, by, settings)),
+      )
     return found
   }
 }

@@ -210,7 +210,7 @@ export const clients: readonly Case[] = [
         states: { expired: { on: { REPORTED: { actions: ['forgetSession', 'forgetSession'] } } } },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a client tells the end of its session twice',
@@ -222,6 +222,6 @@ export const clients: readonly Case[] = [
         states: { greeting: { on: { REFUSED: { actions: ['reportEnd', 'reportEnd'] } } } },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
 ]

@@ -115,6 +115,6 @@ export const onceMore: readonly Case[] = [
         states: { following: { on: { WRITTEN: { actions: ['finishWrite', 'finishWrite'] } } } },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
 ]

@@ -110,7 +110,7 @@ export const recipes: readonly Case[] = [
     model: 'value',
     bounds: { clients: 2 },
     machines: { value: provide({ guards: { isNew: () => true } }) },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a client shows the value once, and waits for nothing',

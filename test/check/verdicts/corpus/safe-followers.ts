@@ -84,7 +84,7 @@ export const safeFollowers: readonly Case[] = [
         patch({ states: { broadcast: { on: { LOG: { actions: ['logAll', 'ackLogged'] } } } } }),
       ),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
     ruleBeyond: 'BROADCAST-85',
   },
   {
@@ -187,7 +187,7 @@ export const safeFollowers: readonly Case[] = [
         },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a server that starts reads its disk twice',
@@ -197,7 +197,7 @@ export const safeFollowers: readonly Case[] = [
     machines: {
       server: patch({ states: { down: { on: { START: { '#2': { actions: ['load', 'load'] } } } } } }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a follower closes its connection twice',
@@ -225,7 +225,7 @@ export const safeFollowers: readonly Case[] = [
         },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'an observer pings its leader at each write',
@@ -265,7 +265,7 @@ export const safeFollowers: readonly Case[] = [
         },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a follower remembers its zxid from before its last commit',

@@ -51,7 +51,7 @@ export const safeLeaders: readonly Case[] = [
         states: { broadcast: { on: { LOG: { actions: ['logOldest', 'ackOwn', 'ackOwn', 'commitAcked'] } } } },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a leader takes one write of its own clients at a time',
@@ -79,7 +79,7 @@ export const safeLeaders: readonly Case[] = [
     machines: {
       leader: patch({ on: { GIVE_UP: { actions: ['flushLog', 'closeLearners', 'catchUpWithLog'] } } }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a leader that gives up says BYE, and closes',
@@ -149,6 +149,6 @@ export const safeLeaders: readonly Case[] = [
         },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
 ]

@@ -50,7 +50,7 @@ export const services: readonly Case[] = [
         },
       }),
     },
-    verdict: 'holds',
+    verdict: 'not exercised',
   },
   {
     change: 'a session asks in the same way whether it has a connection',

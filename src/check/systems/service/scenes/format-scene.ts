@@ -1,4 +1,5 @@
 /** Formats the runs of `scene-runs.ts` for counterexamples and traces. A scene is a test fixture, and a move is a request or fault. */
+import { addedToService, addedToSession } from '../../../../../spec/service/added-to-service.js'
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { containerOwner, sessionOf as ownerOf } from '../../../../../spec/tree/owners.js'
 import { openAcl } from '../../../../../spec/vocabulary/index.js'
@@ -6,7 +7,7 @@ import { isSameValue } from '../../../../core/machine/same-value.js'
 import type { StepDescription } from '../../../model/model.js'
 import type { ShownState } from '../../../model/shown.js'
 import { formatAcl } from '../../format-codes.js'
-import { messagesOf } from '../format-service.js'
+import { listVariables, messagesOf, showVariables } from '../format-service.js'
 import { bare, sessionOf } from '../plain-state.js'
 import { listWatches } from '../taken.js'
 import { formatMove, type World } from './moves.js'
@@ -70,7 +71,12 @@ export function showWorld({ service, clients }: World, left: number): ShownState
     return details.length === 0 ? path : `${path} (${details.join('; ')})`
   })
   const shown = clients.map((_, at) => [`client ${at + 1}`, showClient(service, at)] as const)
-  return { nodes: nodes.sort(), ...Object.fromEntries(shown), 'requests left': String(left) }
+  return {
+    nodes: nodes.sort(),
+    ...Object.fromEntries(shown),
+    ...showVariables(addedToService(service)),
+    'requests left': String(left),
+  }
 }
 
 function showClient({ sessions, watches }: Service, client: number): readonly string[] {
@@ -81,5 +87,6 @@ function showClient({ sessions, watches }: Service, client: number): readonly st
     `session ${session.state ?? (session.givenUp ? 'given up' : 'living')}`,
     session.connection === null ? 'disconnected' : 'connected',
     ...own.map(({ table, path, mode }) => `${mode === 'standard' ? table : mode} watch ${path}`),
+    ...listVariables(addedToSession(session)),
   ]
 }

@@ -1,4 +1,5 @@
 /** Runs a move (a request or fault), or the setup of a scene (a test fixture), on the abstract ZooKeeper, and checks each step. */
+import { addedToService } from '../../../../../spec/service/added-to-service.js'
 import { service as spec } from '../../../../../spec/service/standard-service.js'
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'
@@ -39,7 +40,7 @@ export function setUp(
   checked: CheckedService,
   { settings, identities, setup }: Scene,
 ): readonly MoveOutcome[] {
-  const service = spec.initial(settings, { now })
+  const service = { ...checked.variables, ...spec.initial(settings, { now }) }
   const clients = setup
     .filter(({ kind }) => kind === 'open')
     .map((_, at) => ({
@@ -60,9 +61,10 @@ export function setUp(
 export const hasChanged = (before: World, after: World): boolean =>
   !isSameValue(lasting(before.service), lasting(after.service))
 
-const lasting = ({ tree, watches, sessions, connections }: Service) => [
-  tree,
-  watches,
-  [...sessions.values()].map((session) => ({ ...session, heard: 0, seen: 0n })),
-  [...connections.values()].filter(({ life }) => life === 'open'),
+const lasting = (service: Service) => [
+  service.tree,
+  service.watches,
+  addedToService(service),
+  [...service.sessions.values()].map((session) => ({ ...session, heard: 0, seen: 0n })),
+  [...service.connections.values()].filter(({ life }) => life === 'open'),
 ]

@@ -1,0 +1,17 @@
+/**
+ * A repair is a step that zoospec has added to Apache's protocol. A server can run without some of them, so that a change of the
+ * protocol can be checked on Apache's too (`spec/variants/apache.ts`). That is a setting of the server, and not a replaced action,
+ * because a change that imports one of the spec's actions would otherwise bring the repair back.
+ */
+import type { Store } from './broadcast-types.js'
+
+/** The rules whose repair a setting can turn off. */
+export type OptionalRepair =
+  | 'BROADCAST-41'
+  | 'BROADCAST-61'
+  | 'BROADCAST-63'
+  | 'BROADCAST-64'
+  | 'RECONFIGURATION-40'
+
+export const lacks = ({ ensemble }: Pick<Store, 'ensemble'>, repair: OptionalRepair): boolean =>
+  ensemble.without?.includes(repair) === true
