@@ -2,12 +2,14 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { findRoot } from '../base/io/read-rules.js'
+import { numbered } from '../base/text/format-numbers.js'
 import { draw, diagramName, formats } from '../diagram/draw.js'
 import { drawChanged, drawChangedFullDiagram } from '../diagram/io/kept-drawings.js'
 import { machines } from '../diagram/machines.js'
 import { fullDiagramSources } from '../diagram/full/full-diagrams.js'
 import * as flag from './arguments/flag.js'
 import { defineSyntax, parseArguments } from './arguments/syntax.js'
+import { progress, terminal } from './terminal/output.js'
 import { unexpected } from './usage.js'
 
 export const syntax = defineSyntax({
@@ -43,17 +45,19 @@ export async function main(args: readonly string[]): Promise<number> {
   }
   await mkdir(out, { recursive: true })
   const kept = join(findRoot(), 'docs/diagrams')
+  const output = terminal()
   let count = 0
+  const save = async (name: string, text: string) => {
+    await writeFile(join(out, name), text)
+    progress(output, `${numbered(++count, 'file')} written`)
+  }
   for (const machine of chosen) {
-    for (const { name, text } of await (format === 'svg'
-      ? drawChanged(machine, kept)
-      : draw(machine, format))) {
-      await writeFile(join(out, name), text)
-      count++
-    }
+    const files = await (format === 'svg' ? drawChanged(machine, kept) : draw(machine, format))
+    for (const { name, text } of files) await save(name, text)
   }
   for (const fullDiagram of fullDiagrams)
-    await writeFile(join(out, fullDiagram.name), await drawChangedFullDiagram(fullDiagram, kept))
-  process.stdout.write(`${count + fullDiagrams.length} files in ${out}\n`)
+    await save(fullDiagram.name, await drawChangedFullDiagram(fullDiagram, kept))
+  progress(output, '')
+  output.write(`${numbered(count, 'file')} in ${out}\n`)
   return 0
 }

@@ -6,7 +6,10 @@ import { lineHeight, wrapText } from './text-width.js'
 
 const margin = 14
 const gap = 5
-const style = '.dagger{font-size:12px;font-weight:700;fill:#7c4a03}.footnote{font-size:12px;fill:#4b5863}'
+const style = (size: number): string =>
+  `.dagger{font-size:${size}px;font-weight:700;fill:#7c4a03}.footnote{font-size:${size}px;fill:#4b5863}`
+
+const isOverview = (svg: string): boolean => svg.includes('class="overview')
 
 /** A full diagram's phrase, up to the end of its last line. */
 const phrase = /<g data-takes="[^"]*" data-cites="([^"]+)">.*?(?=<\/text><\/g>)/g
@@ -22,7 +25,8 @@ export function addFootnotes(svg: string, marks: Marks): string {
   if (svg.includes('class="footnote"')) return svg
   const notes = new Map<string, Footnote>()
   const note = (id: string, scope = ''): number => {
-    const text = `${scope}: ${formatMark(marks[id]!)}`
+    // An overview must fit a slide, so it leaves the explanation to the rule.
+    const text = `${scope}: ${isOverview(svg) ? marks[id]!.label : formatMark(marks[id]!)}`
     const { number, ids } = notes.get(text) ?? { number: notes.size + 1, ids: new Set<string>() }
     notes.set(text, { number, ids: ids.add(id) })
     return number
@@ -63,6 +67,6 @@ function appendTexts(svg: string, texts: readonly string[]): string {
   const bottom = num(y + margin)
   return svg
     .replace(size, `viewBox="0 0 ${width} ${bottom}" width="${width}" height="${bottom}"`)
-    .replace('</style>', `\n${style}</style>`)
+    .replace('</style>', `\n${style(isOverview(svg) ? 15 : 12)}</style>`)
     .replace('</svg>', () => `${groups.join('')}</svg>`)
 }

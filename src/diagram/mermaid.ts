@@ -5,18 +5,19 @@ import { isWithin } from './view.js'
 
 /** The diagram, without the Markdown fence. */
 export function mermaidOf(chart: Chart): string {
-  return [
-    'stateDiagram-v2',
-    '  direction TB',
-    ...inside(chart, chart.root).map((line) => `  ${line}`),
-    '',
-  ].join('\n')
+  const lines = inside(chart, chart.root)
+  // Mermaid has parallel regions only within a state.
+  const body = chart.root.kind === 'parallel' ? [`state ${chart.id} {`, ...indent(lines), '}'] : lines
+  return ['stateDiagram-v2', ...indent(['direction TB', ...body]), ''].join('\n')
 }
+
+const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`)
 
 function inside(chart: Chart, state: ChartState): string[] {
   const lines: string[] = []
   if (state.initial !== undefined) lines.push(`[*] --> ${idOf(state.initial)}`)
-  for (const child of state.states) lines.push(...declaration(chart, child))
+  for (const [at, child] of state.states.entries())
+    lines.push(...(state.kind === 'parallel' && at > 0 ? ['--'] : []), ...declaration(chart, child))
   const within = state.transitions.filter(
     ({ target }) => target !== undefined && isWithin(target, state.path) && target !== state.path,
   )
@@ -43,8 +44,7 @@ function declaration(chart: Chart, state: ChartState): string[] {
   const lines = [`state "${title}" as ${id}`]
   if (state.states.length === 0) lines.push(...details.map((detail) => `${id} : ${detail}`))
   if (state.kind === 'final') lines.push(`${id} --> [*]`)
-  if (state.states.length > 0)
-    lines.push(`state ${id} {`, ...inside(chart, state).map((line) => `  ${line}`), '}')
+  if (state.states.length > 0) lines.push(`state ${id} {`, ...indent(inside(chart, state)), '}')
   return lines
 }
 

@@ -19,7 +19,7 @@ import { chapters } from './animation/chapters/index.js'
 import { homePage } from './home-page.js'
 import { legibleWidth } from './inline-diagram.js'
 import { outlineOf } from './outline.js'
-import { type PageContent, forwardingPage, pageFrame } from './page-frame.js'
+import { type PageContent, pageFrame } from './page-frame.js'
 import { linkClasses, plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search/search-rows.js'
@@ -106,7 +106,8 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
 }
 
 /** `npm run site` replaces this page, and `zoospec explore` in a checkout serves typedoc's instead. */
-const withoutApi = forwardingPage('../importing.html', 'The API’s pages')
+const withoutApi = `<!doctype html>
+<html lang="en"><title>API</title><meta http-equiv="refresh" content="0; url=../importing.html#the-apis-pages"></html>`
 
 const tabs = `<nav class="explorer-tabs" aria-label="Explorer"><a href="explorer.html">Any model</a>
 ${explorerTabs.map(({ name, title }) => `<a href="${tabAddress(name)}">${title}</a>`).join('\n')}</nav>\n`
@@ -134,7 +135,7 @@ function specPage(
   const rules = new Map(index.rules.map((rule) => [rule.id, rule]))
   const rendering: Rendering = {
     belowRule: (id) => ruleNotes(rules.get(id)!, simplest),
-    programCalled: playedAt,
+    programCalled: (text) => played.get(text),
     linkOf(id) {
       const rule = rules.get(id)
       return rule && `${rule.subsystem}.html#${id}`
@@ -193,13 +194,6 @@ const played = new Map([
   ...chapters.map(({ id, title }): [string, string] => [title, `index.html#chapter=${id}`]),
   ...programLinks.map(({ address, title }): [string, string] => [title, address]),
 ])
-
-/** `Catching up, scene 4` opens the chapter at that scene. */
-function playedAt(text: string): string | undefined {
-  const [, title = text, scene] = /^(.*), scene (\d+)$/.exec(text) ?? []
-  const address = played.get(title)
-  return address === undefined || scene === undefined ? address : `${address}&amp;scene=${scene}`
-}
 
 /** A description of each subsystem by its page: from the table in `spec/README.md`, or else from its page's title. */
 const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>
@@ -297,8 +291,8 @@ function ruleNotes(
 `
 }
 
-const linksOf = ({ path }: Place): string => {
-  const links = scenarioLinks(path)
+const linksOf = ({ path, isModelTest }: Place): string => {
+  const links = isModelTest ? 'a model test, which takes a transition of this rule' : scenarioLinks(path)
   return links === '' ? '' : ` (${links})`
 }
 

@@ -9,12 +9,10 @@ import { diagramName } from '../diagram/draw.js'
 import { escapeMarkup } from '../base/text/escape-markup.js'
 import { drawnInText } from './inline-diagram.js'
 import { runnables } from './run/runnables.js'
+import { visibleText } from './search/search-rows.js'
 
 /** The subsystems that make a server, in reading order. */
 export const mainSubsystems: readonly string[] = ['election', 'broadcast', 'session', 'watcher', 'acl']
-
-/** The picture of the whole server. */
-export const serverFullDiagram = 'poster-composition.svg'
 
 export const specMachinesOf = (subsystem: string): readonly RegisteredMachine[] =>
   machines.filter((each) => each.layer === 'spec' && each.subsystem === subsystem)
@@ -45,13 +43,7 @@ export function drawingsOf(registered: RegisteredMachine, names: readonly string
 }
 
 /** The title of a full diagram, as plain text. */
-export const titleOf = (svg: string): string =>
-  /<title>(.*?)<\/title>/
-    .exec(svg)![1]!
-    .replaceAll('&lt;', '<')
-    .replaceAll('&gt;', '>')
-    .replaceAll('&quot;', '"')
-    .replaceAll('&amp;', '&')
+export const titleOf = (svg: string): string => visibleText(/<title>(.*?)<\/title>/.exec(svg)![1]!)
 
 /** Drawings that the reader opens on demand. The empty lines let `content` be Markdown as well as HTML. */
 export const fold = (summary: string, content: string, isOpen = false): string =>
@@ -68,7 +60,7 @@ export const machineFiles = (): readonly (readonly [address: string, text: strin
   ])
 
 /**
- * A drawing with its name, and links that save it. The full diagram or drawing of a machine also offers that machine's other formats.
+ * A drawing with its name, and links that save it. Each drawing of a machine also offers that machine's other formats.
  * @param path the drawing's path in the checkout, and its address on the site
  */
 export function savableDrawing(read: (path: string) => string, path: string, name: string): string {
@@ -76,7 +68,7 @@ export function savableDrawing(read: (path: string) => string, path: string, nam
   const shown = machines.filter(
     (each) =>
       file.startsWith(`${diagramName(each)}.`) ||
-      (each.layer === 'spec' && fullDiagramFileOf(each.machine.id) === file),
+      (each.layer === 'spec' && fullDiagramFileOf(each.machine.id) === file.replace(/^overview/, 'poster')),
   )
   const link = (address: string, format: string) =>
     `<a href="${address}" download aria-label="${escapeMarkup(`${name}, ${format}`)}">${escapeMarkup(format)}</a>`

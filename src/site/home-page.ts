@@ -1,18 +1,18 @@
-/** Renders the landing page for `build-site.ts`: an introduction, an entry link ("door") for each audience, the animations, and the contents. */
+/** Renders the landing page: an introduction, an entry link ("door") for each audience, the animations, and the contents. */
 import { escapeMarkup } from '../base/text/escape-markup.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { mainSubsystems } from './drawn-machines.js'
 import type { PageContent } from './page-frame.js'
 import { programPages, sitePages } from './site-pages.js'
 
-/** The ways in, each for a kind of reader. The second one starts the animation on the page itself. */
+/** The second one starts the animation on the page itself. */
 const doors: readonly (readonly [who: string, address: string])[] = [
   ['Start with the concepts', 'concepts.html'],
   ['Explain it to me', '#chapter=election'],
   ['Run a diagram', 'run.html'],
   ['Show me the diagrams', 'diagrams.html'],
-  ['I know Raft', 'if-you-know-raft.html'],
-  ['I run ZooKeeper', 'if-you-run-zookeeper.html'],
+  ['I know Raft', 'how-servers-agree.html#if-you-know-raft'],
+  ['I run ZooKeeper', 'deviations.html'],
 ]
 
 type Card = readonly [title: string, address: string, about: string]
@@ -29,14 +29,6 @@ const uses: readonly Card[] = [
     'testing-a-server.html',
     'Conformance suites name the rules that an implementation violates.',
   ],
-  ['Run a server', 'running.html', 'Stock clients connect unchanged, and it can join an Apache ensemble.'],
-  [
-    'Write a client',
-    'writing-a-client.html',
-    'The rules for a library, in the order in which you implement them.',
-  ],
-  ['Write a server', 'writing-a-server.html', 'From the tree and its sessions to election and broadcast.'],
-  ['Import modules', 'importing.html', 'A client, a server for your tests, and the machines themselves.'],
   [
     'How ZooKeeper lost data',
     'deviations.html#how-zookeeper-lost-data',

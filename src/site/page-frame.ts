@@ -1,6 +1,5 @@
 /** The frame of every page: header, navigation and search. */
 import { escapeMarkup } from '../base/text/escape-markup.js'
-import { slug } from './render-markdown.js'
 import { sidebar } from './sidebar.js'
 
 export interface PageContent {
@@ -61,22 +60,6 @@ ${main}</main>
 ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" tabindex="0">${aside.html}</aside>`}
 </div>
 </body>
-</html>
-`
-}
-
-/** A page that sends the reader on to a section of another one. */
-export function forwardingPage(address: string, section: string): string {
-  const target = escapeMarkup(`${address}#${slug(section)}`)
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<title>${escapeMarkup(section)} · zoospec</title>
-<link rel="canonical" href="${escapeMarkup(address)}">
-<meta http-equiv="refresh" content="0; url=${target}">
-</head>
-<body><a href="${target}">${escapeMarkup(section)}</a></body>
 </html>
 `
 }

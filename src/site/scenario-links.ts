@@ -1,6 +1,7 @@
 /** Builds the links that open the spec's scenario files as an animation or a sequence diagram ("message flow"), for `build-site.ts`. */
 import { escapeMarkup } from '../base/text/escape-markup.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
+import { capitalize } from '../base/text/capitalize.js'
 
 /** Scenarios that have servers or clients with messages. */
 const isPlayed = (path: string): boolean => /^spec\/[a-z]+\/scenarios\//.test(path)
@@ -47,7 +48,7 @@ function aboutOf(text: string): string {
   const comment = /^(#.*\n)+/.exec(text)?.[0].replaceAll(/^#\s*/gm, '').replaceAll('\n', ' ') ?? ''
   const plain = comment.replace(/^[A-Z]+-\d+(?:(?:, | and | to )[A-Z]+-\d+)*: /, '')
   const [sentence = ''] = /^.*?[.:](?= |$)/.exec(plain.trim()) ?? [plain]
-  return sentence.charAt(0).toUpperCase() + sentence.slice(1)
+  return capitalize(sentence)
 }
 
 /** The files that these links open, by name. */

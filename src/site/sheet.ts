@@ -15,8 +15,10 @@ export function layOutSheet(html: string, marks: Marks): string {
     const mark = marks[id]
     const name = id.replace(/(?<=^.)[A-Z]*-/, '')
     if (mark === undefined) return `<a class="clause-link" href="${href}" title="${id}">${name}</a>`
+    // The sheet has room for one deviation, without its evidence.
+    const [difference] = (mark.apache || explainMark(mark)).split(/ \((?:Observed|Read) in /)
     if (isOurs(mark) && !footnotes.has(ruleOfClause(id)))
-      footnotes.set(ruleOfClause(id), `<b>†${name}</b> ${escapeMarkup(mark.apache || explainMark(mark))}`)
+      footnotes.set(ruleOfClause(id), `<b>†${name}</b> ${escapeMarkup(difference!)}`)
     const title = escapeMarkup(`${id}: ${formatMark(mark)}`)
     return `<a class="clause-link" href="${href}" title="${title}">${name}<b>${isOurs(mark) ? '†' : '‡'}</b></a>`
   })

@@ -20,18 +20,11 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       title: 'Go deeper',
-      pages: [
-        'zab-on-one-sheet',
-        'why-writes-are-safe',
-        'if-you-know-raft',
-        'if-you-run-zookeeper',
-        'log-messages',
-        'shell',
-      ],
+      pages: ['zab-on-one-sheet', 'shell'],
     },
     {
       title: 'Bugs and findings',
-      pages: ['deviations', 'known-bugs', 'findings', 'client-libraries', 'tla'],
+      pages: ['deviations', 'known-bugs', 'client-libraries'],
     },
   ],
   Rules: [
@@ -42,45 +35,23 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
       pages: ['quorum', 'ensemble', 'answers', 'reconfiguration', 'restoration', 'files', 'proof'],
     },
     { title: 'Recipes', pages: ['recipes', ...recipes] },
-    { title: 'Reference', pages: ['commands', 'bytes', 'file-bytes', 'packets', 'traceability'] },
+    {
+      title: 'Reference',
+      pages: ['commands', 'bytes', 'file-bytes', 'packets', 'log-messages', 'traceability'],
+    },
   ],
   Guides: [
     {
       title: 'Operate',
-      pages: [
-        'running',
-        'configuration',
-        'security',
-        'admin',
-        'backup',
-        'upgrading',
-        'changing-members',
-        'postmortem',
-        'speed',
-      ],
+      pages: ['running', 'configuration', 'backup', 'upgrading', 'changing-members'],
     },
     {
       title: 'Program',
-      pages: [
-        'using-the-client',
-        'using-recipes',
-        'embedded-server',
-        'embedding-broadcast',
-        'importing',
-        'api/index',
-      ],
+      pages: ['using-the-client', 'importing', 'api/index'],
     },
     {
       title: 'Validate a change',
-      pages: [
-        'changing-the-protocol',
-        'more-changes',
-        'variants',
-        'check',
-        'prove',
-        'simulation',
-        'several-machines',
-      ],
+      pages: ['changing-the-protocol', 'more-changes', 'variants', 'check', 'prove', 'simulation'],
     },
     {
       title: 'Implement and test',

@@ -1,5 +1,6 @@
 /** The pages of the site in reading order, with their sources. */
 import { recipeSystems } from '../check/systems/recipes/recipe-systems.js'
+import { capitalize } from '../base/text/capitalize.js'
 
 export interface SitePage {
   /** The file of the site. */
@@ -44,44 +45,27 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['shell', 'The shell'],
   ['how-servers-agree', 'How servers agree'],
   ['zab-on-one-sheet', 'Zab on one sheet'],
-  ['why-writes-are-safe', 'Why writes are safe'],
-  ['if-you-know-raft', 'If you know Raft'],
-  ['if-you-run-zookeeper', 'If you run ZooKeeper'],
-  ['log-messages', 'Apache’s log messages'],
   ['running', 'Run a server'],
   ['configuration', 'Configure a server'],
-  ['admin', 'Monitor servers'],
-  ['backup', 'Back up and restore'],
+  ['backup', 'Back up and recover'],
   ['upgrading', 'Upgrade'],
-  ['postmortem', 'Find out what happened'],
   ['changing-members', 'Change members'],
-  ['security', 'Encrypt and authenticate'],
   ['client', 'Use the client', 'using-the-client'],
-  ['recipes', 'Use recipes', 'using-recipes'],
   ['writing-a-client', 'Write a client'],
   ['writing-a-server', 'Write a server'],
   ['changing-the-protocol', 'Change the protocol'],
   ['more-changes', 'Other kinds of change'],
   ['importing', 'Import modules'],
-  ['embedded-server', 'A server inside a test'],
-  ['embedding-broadcast', 'Embed the broadcast'],
   ['check', 'Check'],
   ['prove', 'Prove'],
   ['testing-a-server', 'Test a server'],
   ['conform', 'The conformance suites'],
   ['testing-a-client', 'Test a client'],
   ['simulation', 'Simulate'],
-  ['several-machines', 'Use several machines'],
-  ['speed', 'Speed'],
   ['architecture', 'Architecture and tests'],
-]
-
-const findings: readonly (readonly [name: string, title: string])[] = [
   ['deviations', 'Where Apache deviates'],
   ['known-bugs', 'Known bugs'],
-  ['findings', 'Findings'],
   ['client-libraries', 'Client libraries'],
-  ['tla', 'Apache’s TLA+'],
 ]
 
 /** Folders of `src` whose READMEs have the details behind a guide. */
@@ -93,18 +77,16 @@ const internals: readonly (readonly [folder: string, title: string])[] = [
   ['simulate', 'Inside the simulation'],
 ]
 
+const advanced = /^(writing|testing|check|prove|sim|arch|changing-the|more|conform|dev|known|client-)/
+
 /** Basics assume no knowledge of ZooKeeper. Guides for implementers and for the checker mention most topics, but introduce none. */
 function guideGroup(name: string): SitePage['group'] {
   if (['concepts', 'how-servers-agree'].includes(name)) return 'basics'
-  return /^(writing|testing|embedding|check|prove|simulation|several|architecture|changing-the|more|conform)/.test(
-    name,
-  )
-    ? 'advanced'
-    : 'guides'
+  return advanced.test(name) ? 'advanced' : 'guides'
 }
 
 const folderTitle = (name: string): string =>
-  ['acl', 'tls'].includes(name) ? name.toUpperCase() : name.charAt(0).toUpperCase() + name.slice(1)
+  ['acl', 'tls'].includes(name) ? name.toUpperCase() : capitalize(name)
 
 export const sitePages: readonly SitePage[] = [
   ...subsystems.map((name): SitePage => ({
@@ -132,12 +114,7 @@ export const sitePages: readonly SitePage[] = [
     source: `docs/${name}.md`,
     group: guideGroup(name),
   })),
-  ...findings.map(([name, title]): SitePage => ({
-    name: `${name}.html`,
-    title,
-    source: `docs/${name}.md`,
-    group: 'advanced',
-  })),
+  { name: 'log-messages.html', title: 'Log messages', source: 'docs/data/log-messages.md', group: 'guides' },
   ...internals.map(([folder, title]): SitePage => ({
     name: `inside-${folder}.html`,
     title,
@@ -170,7 +147,7 @@ export const programPages: readonly ProgramPage[] = [
   },
 ]
 
-/** The explorer's other tabs. `NAME.html` forwards to each. */
+/** The explorer's other tabs. */
 export const explorerTabs: readonly ProgramPage[] = [
   {
     name: 'play-election',

@@ -5,7 +5,7 @@ import { OwnEphemerals } from '../../src/client/session/own-ephemerals.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 
-test('a client with too many ephemeral znodes is refused more of them, until it deletes some', async (t) => {
+test('CLIENT-38: a client with too many ephemeral znodes is refused more of them, until it deletes some', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address, { maxBuffer: 10_000 })
   const path = `/${'x'.repeat(90)}`

@@ -63,7 +63,10 @@ test('a drawn step has a dagger and a footnote exactly if it is zoospec’s own'
       t.is(step.includes('†'), ours.length > 0, `${name}: ${step}`)
       for (const id of ours)
         t.true(
-          footnotes.includes(id) && footnotes.includes(escapeMarkup(explainMark(marks[id]!))),
+          footnotes.includes(id) &&
+            footnotes.includes(
+              escapeMarkup(name.startsWith('overview-') ? marks[id]!.label : explainMark(marks[id]!)),
+            ),
           `${name}: ${id}`,
         )
     }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { createMachine } from 'xstate'
 import { chartOf } from '../../src/diagram/chart.js'
+import { drawMarkedFullDiagram } from '../../src/diagram/io/kept-drawings.js'
 import { overviewSvg } from '../../src/diagram/overview/overview-svg.js'
 import type { Lane } from '../../src/diagram/overview/overview.js'
 import { fullDiagramSources } from '../../src/diagram/full/full-diagrams.js'
@@ -49,7 +50,7 @@ test('a layout that disagrees with its machine is refused', (t) => {
 
 for (const source of fullDiagramSources().filter(({ name }) => name.startsWith('overview-')))
   test(`${source.name} is fresh: \`npm run diagrams\` renews it`, async (t) => {
-    t.is(readFileSync(`docs/diagrams/${source.name}`, 'utf8'), await source.draw())
+    t.is(readFileSync(`docs/diagrams/${source.name}`, 'utf8'), await drawMarkedFullDiagram(source))
   })
 
 test('the rules of each of the five subsystems begin with an overview', (t) => {

@@ -34,6 +34,7 @@ import {
 } from './acl/samples.js'
 import { askServer, situations } from './acl/situations.js'
 import { assertPrograms } from './support/assert-programs.js'
+import { assertTaken } from './support/assert-taken.js'
 import { follow } from './support/followed-machine.js'
 import { type Action, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -71,26 +72,24 @@ test.serial(
   },
 )
 
-test.serial(
-  'ACL-20 to ACL-23, ACL-50: both permission machines decide alike, on every transition',
-  async (t) => {
-    const coverage = new TransitionCoverage()
-    await coverage.during(() => {
-      for (const situation of situations) {
-        const { question, identities, options } = situation
-        const spec = follow(specPermission, coverage, {
-          settings: { ...defaultSettings, ...options },
-          identities,
-        })
-        spec.send({ ...question, type: 'REQUEST', op: question.op === 'read' ? 'getData' : question.op })
-        t.is(askServer(situation), spec.state === 'permitted', JSON.stringify(situation))
-      }
-    })
-    // Unreachable: the earlier guards take every operation that needs a permission.
-    for (const machine of [permissionMachine, specPermission])
-      t.deepEqual(coverage.missedOutcomes(machine), ['permission.request: REQUEST #8 not needsNone'])
-  },
-)
+test.serial('both permission machines decide alike, on every transition', async (t) => {
+  const coverage = new TransitionCoverage()
+  await coverage.during(() => {
+    for (const situation of situations) {
+      const { question, identities, options } = situation
+      const spec = follow(specPermission, coverage, {
+        settings: { ...defaultSettings, ...options },
+        identities,
+      })
+      spec.send({ ...question, type: 'REQUEST', op: question.op === 'read' ? 'getData' : question.op })
+      t.is(askServer(situation), spec.state === 'permitted', JSON.stringify(situation))
+    }
+  })
+  // Unreachable: the earlier guards take every operation that needs a permission.
+  for (const machine of [permissionMachine, specPermission])
+    t.deepEqual(coverage.missedOutcomes(machine), ['permission.request: REQUEST #8 not needsNone'])
+  assertTaken(t, coverage.rules(specPermission), 'ACL-10 ACL-20 ACL-21 ACL-22 ACL-23 ACL-24 ACL-50')
+})
 
 test.serial('ACL-23: the shortcut for the open ACL decides as the machine does for a copy of it', (t) => {
   for (const {
@@ -113,24 +112,28 @@ test.serial('ACL-50, ACL-51: each request needs the spec’s permission, on the 
   t.pass()
 })
 
-test.serial(
-  'ACL-12, ACL-30 to ACL-33: sequences of proofs take every transition of the server’s machine',
-  async (t) => {
-    const coverage = new TransitionCoverage()
-    await coverage.during(() => {
-      for (const actions of proofSequences) play(withTls, actions)
-    })
-    t.deepEqual(coverage.missedOutcomes(credentialsMachine), [])
-  },
-)
+test.serial('sequences of proofs take every transition of the server’s machine', async (t) => {
+  const coverage = new TransitionCoverage()
+  await coverage.during(() => {
+    for (const actions of proofSequences) play(withTls, actions)
+  })
+  t.deepEqual(coverage.missedOutcomes(credentialsMachine), [])
+  assertTaken(t, coverage.rules(credentialsMachine), 'ACL-12 ACL-30 ACL-31 ACL-32 ACL-33')
+})
 
-test.serial('ACL-20 to ACL-47: the server decides as the spec’s machine does, on every transition', (t) => {
+test.serial('the server decides as the spec’s machine does, on every transition', (t) => {
   const coverage = new TransitionCoverage()
   for (const setup of setups) {
     const decisions = new Decisions(setup, coverage)
     for (const identities of clientsIn(setup)) decisions.compareAllPaths(identities)
   }
   t.deepEqual(coverage.missedOutcomes(aclMachine), [])
+  assertTaken(
+    t,
+    coverage.rules(aclMachine),
+    `ACL-20 ACL-21 ACL-22 ACL-23 ACL-24 ACL-30 ACL-31 ACL-32 ACL-33 ACL-34 ACL-35 ACL-40 ACL-41 ACL-42
+    ACL-43 ACL-44 ACL-46 ACL-47`,
+  )
 })
 
 test.serial(
@@ -150,7 +153,7 @@ test.serial(
   },
 )
 
-test.serial('ACL-23, ACL-24, ACL-40 to ACL-47: random lists and ids get the spec’s decision', (t) => {
+test.serial('ACL-23, ACL-24: random lists and ids get the spec’s decision', (t) => {
   const question = fc.oneof(
     fc
       .tuple(storedAcl, fc.constantFrom(17, ...permissionBits))

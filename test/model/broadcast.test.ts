@@ -12,6 +12,7 @@ import { leaderMachine } from '../../src/core/broadcast/leader-machine.js'
 import { learnerHandlerMachine } from '../../src/core/broadcast/learner-handler-machine.js'
 import { learnerMachine } from '../../src/core/broadcast/learner-machine.js'
 import { runs } from '../support/runs.js'
+import { assertTaken } from './support/assert-taken.js'
 import { compareCommands, comparePaths } from './broadcast/comparison.js'
 import { BroadcastCoverage } from './broadcast/coverage.js'
 import { leaderRole } from './broadcast/leader-commands.js'
@@ -31,38 +32,41 @@ import { assertPrograms } from './support/assert-programs.js'
 
 // Only the paths count for the coverage, so it doesn't depend on the seed.
 
-test.serial(
-  'BROADCAST-20 to BROADCAST-67: a learner behaves as the spec on paths that take every transition',
-  async (t) => {
-    const coverage = new BroadcastCoverage()
-    await coverage.during(() => {
-      for (const [name, scope] of Object.entries(learnerScopes))
-        t.log(`${name}: ${comparePaths(learnerRole, scope)} paths`)
-    })
-    t.deepEqual(coverage.missedOutcomes(learnerMachine, specFollower), [])
-    const carried = [
-      20, 24, 25, 26, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 52, 55, 56, 59, 60, 63, 64, 66,
-    ]
-    t.deepEqual(coverage.missedRules(specFollower, carried), [])
-  },
-)
+test.serial('a learner behaves as the spec on paths that take every transition', async (t) => {
+  const coverage = new BroadcastCoverage()
+  await coverage.during(() => {
+    for (const [name, scope] of Object.entries(learnerScopes))
+      t.log(`${name}: ${comparePaths(learnerRole, scope)} paths`)
+  })
+  t.deepEqual(coverage.missedOutcomes(learnerMachine, specFollower), [])
+  assertTaken(
+    t,
+    coverage.rules(specFollower),
+    `BROADCAST-20 BROADCAST-24 BROADCAST-25 BROADCAST-26 BROADCAST-40 BROADCAST-41 BROADCAST-42
+      BROADCAST-43 BROADCAST-44 BROADCAST-45 BROADCAST-46 BROADCAST-47 BROADCAST-48 BROADCAST-49
+      BROADCAST-50 BROADCAST-52 BROADCAST-55 BROADCAST-56 BROADCAST-58 BROADCAST-59 BROADCAST-60
+      BROADCAST-63 BROADCAST-64 BROADCAST-66 RECONFIGURATION-24`,
+  )
+})
+
+test.serial('a leader behaves as the spec on paths that take every transition', async (t) => {
+  const coverage = new BroadcastCoverage()
+  await coverage.during(() => {
+    for (const [name, scope] of Object.entries(leaderScopes))
+      t.log(`${name}: ${comparePaths(leaderRole, scope)} paths`)
+  })
+  t.deepEqual(coverage.missedOutcomes(leaderMachine, learnerHandlerMachine, specLeader, specHandler), [])
+  assertTaken(
+    t,
+    coverage.rules(specLeader),
+    `BROADCAST-21 BROADCAST-22 BROADCAST-23 BROADCAST-27 BROADCAST-28 BROADCAST-29 BROADCAST-30
+      BROADCAST-37 BROADCAST-38 BROADCAST-39 BROADCAST-51 BROADCAST-53 BROADCAST-54 BROADCAST-57
+      BROADCAST-58 BROADCAST-59 BROADCAST-61 BROADCAST-62 BROADCAST-66 BROADCAST-68`,
+  )
+})
 
 test.serial(
-  'BROADCAST-21 to BROADCAST-69: a leader behaves as the spec on paths that take every transition',
-  async (t) => {
-    const coverage = new BroadcastCoverage()
-    await coverage.during(() => {
-      for (const [name, scope] of Object.entries(leaderScopes))
-        t.log(`${name}: ${comparePaths(leaderRole, scope)} paths`)
-    })
-    t.deepEqual(coverage.missedOutcomes(leaderMachine, learnerHandlerMachine, specLeader, specHandler), [])
-    const carried = [21, 22, 23, 27, 28, 29, 30, 37, 38, 39, 51, 53, 54, 57, 59, 61, 62, 66]
-    t.deepEqual(coverage.missedRules(specLeader, carried), [])
-  },
-)
-
-test.serial(
-  'BROADCAST-70 to BROADCAST-85: the spec accepts the traces of servers that take generated commands',
+  'BROADCAST-70, BROADCAST-71, BROADCAST-73, BROADCAST-74, BROADCAST-78, BROADCAST-81, BROADCAST-82, BROADCAST-85: the spec accepts the traces of servers that take generated commands',
   async (t) => {
     const examples = serverExamples.map((program): [ServerProgram] => [program])
     const numRuns = examples.length + runs(30)
@@ -71,7 +75,7 @@ test.serial(
 )
 
 test.serial(
-  'BROADCAST-60: a connection that ends without an injected fault excuses no learner',
+  'the comparison excuses no learner whose connection ends without an injected fault',
   async (t) => {
     const servers = new Servers(false)
     await servers.start(everyone.map(() => [1, 'log']))
@@ -86,7 +90,7 @@ test.serial(
   },
 )
 
-test.serial('BROADCAST-21 to BROADCAST-66: a leader behaves as the spec on generated commands', async (t) => {
+test.serial('BROADCAST-75: a leader behaves as the spec on generated commands', async (t) => {
   await assertPrograms(
     leaderPrograms,
     ({ setup, commands }) => compareCommands(leaderRole, setup, commands),
@@ -95,20 +99,17 @@ test.serial('BROADCAST-21 to BROADCAST-66: a leader behaves as the spec on gener
   t.pass()
 })
 
-test.serial(
-  'BROADCAST-20 to BROADCAST-66: a learner behaves as the spec on generated commands',
-  async (t) => {
-    await assertPrograms(
-      learnerPrograms,
-      ({ setup, commands }) => compareCommands(learnerRole, setup, commands),
-      { numRuns: runs(7500) },
-    )
-    t.pass()
-  },
-)
+test.serial('a learner behaves as the spec on generated commands', async (t) => {
+  await assertPrograms(
+    learnerPrograms,
+    ({ setup, commands }) => compareCommands(learnerRole, setup, commands),
+    { numRuns: runs(7500) },
+  )
+  t.pass()
+})
 
 test.serial(
-  'BROADCAST-50, BROADCAST-70 to BROADCAST-85: the spec accepts the traces of servers with clients and faults',
+  'BROADCAST-50, BROADCAST-72, BROADCAST-76, BROADCAST-77, SERVICE-28, ENSEMBLE-10: the spec accepts the traces of servers with clients and faults',
   async (t) => {
     await t.notThrowsAsync(fc.assert(fc.asyncProperty(schedules, checkSchedule), { numRuns: runs(10) }))
   },

@@ -32,6 +32,7 @@ import { compareSilences, silences } from './election/silent-voters.js'
 import { findPaths } from './election/spec-paths.js'
 import { ProgramCoverage } from './election/spec-server.js'
 import { assertPrograms } from './support/assert-programs.js'
+import { assertTaken } from './support/assert-taken.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
 /** All others vote for the last of them. Chance rarely lets a server hear from four others before it decides. */
@@ -74,29 +75,31 @@ test.serial(
 )
 
 test.serial(
-  'ELECTION-70 to ELECTION-76, ELECTION-79: connections are opened, kept and closed by the rules',
+  'ELECTION-70, ELECTION-72, ELECTION-74, ELECTION-75, ELECTION-76, ELECTION-79: connections are opened, kept and closed by the rules',
   async (t) => {
     await assertPrograms(portProgram, comparePort, { numRuns: runs(3000) })
     t.deepEqual([...peerStates], ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'])
   },
 )
 
-test.serial(
-  'ELECTION-23 to ELECTION-62: paths through the spec take every transition of both machines',
-  async (t) => {
-    const coverage = new TransitionCoverage()
-    const programCoverage = new ProgramCoverage()
-    // A voter and an observer.
-    for (const { paths, steps } of [2, 4].map(findPaths)) {
-      await coverage.during(() => steps.forEach((program) => compareVotes(program, programCoverage)))
-      // The other comparisons compile the spec's machine. Here xstate itself runs it.
-      for (const program of paths) compareVotes(program, programCoverage, stepElection)
-    }
-    t.deepEqual(coverage.missedOutcomes(electionMachine, specMachine), [])
-    const expected = [22, 23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
-    for (const rule of expected) t.true(programCoverage.rules.has(`ELECTION-${rule}`), `ELECTION-${rule}`)
-  },
-)
+test.serial('paths through the spec take every transition of both machines', async (t) => {
+  const coverage = new TransitionCoverage()
+  const programCoverage = new ProgramCoverage()
+  // A voter and an observer.
+  for (const { paths, steps } of [2, 4].map(findPaths)) {
+    await coverage.during(() => steps.forEach((program) => compareVotes(program, programCoverage)))
+    // The other comparisons compile the spec's machine. Here xstate itself runs it.
+    for (const program of paths) compareVotes(program, programCoverage, stepElection)
+  }
+  t.deepEqual(coverage.missedOutcomes(electionMachine, specMachine), [])
+  assertTaken(
+    t,
+    programCoverage.rules,
+    `ELECTION-22 ELECTION-23 ELECTION-24 ELECTION-25 ELECTION-32 ELECTION-33 ELECTION-34 ELECTION-35
+      ELECTION-36 ELECTION-37 ELECTION-40 ELECTION-41 ELECTION-42 ELECTION-44 ELECTION-46 ELECTION-47
+      ELECTION-52 ELECTION-54 ELECTION-55 ELECTION-58 ELECTION-61 ELECTION-62 ELECTION-77`,
+  )
+})
 
 test.serial(
   'ELECTION-64: an observer that has lost its leader waits a random time before it looks',
@@ -127,11 +130,8 @@ test.serial(
   },
 )
 
-test.serial(
-  'ELECTION-20 to ELECTION-62: state, vote, round and messages are the spec’s after every event',
-  async (t) => {
-    const compare = (program: Program) => compareVotes(program, new ProgramCoverage())
-    const numRuns = Number(process.env['COMPARE_RUNS'] ?? runs(5000))
-    await t.notThrowsAsync(assertPrograms(anyProgram, compare, { numRuns }))
-  },
-)
+test.serial('state, vote, round and messages are the spec’s after every event', async (t) => {
+  const compare = (program: Program) => compareVotes(program, new ProgramCoverage())
+  const numRuns = Number(process.env['COMPARE_RUNS'] ?? runs(5000))
+  await t.notThrowsAsync(assertPrograms(anyProgram, compare, { numRuns }))
+})

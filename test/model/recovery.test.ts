@@ -143,7 +143,7 @@ function createModel(bounds: RecoveryBounds) {
   return { first: initial(machine.initial()), steps, next, compareRecovery, coverage }
 }
 
-test('FILES-24, FILES-46: the server recovers like the machine after random writes and multis', (t) => {
+test('FILES-24, FILES-46, BROADCAST-11: the server recovers like the machine after random writes and multis', (t) => {
   const { first, steps, next, compareRecovery } = createModel({
     writes: 20,
     znodes: 4,

@@ -84,7 +84,7 @@ async function byMember(backupEpoch: number, waits: readonly Serves[]): Promise<
   }
 }
 
-test('RESTORATION-30 to RESTORATION-33: a member reports what the machine says', async (t) => {
+test('RESTORATION-30, RESTORATION-31, RESTORATION-32, RESTORATION-33: a member reports what the machine says', async (t) => {
   const results = new Set<string>()
   const later = endings.flatMap((first) => endings.map((second) => [first, second]))
   for (const [backupEpoch, runs] of [

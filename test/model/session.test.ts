@@ -22,11 +22,12 @@ import {
 } from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
 import { assertPrograms } from './support/assert-programs.js'
+import { assertTaken } from './support/assert-taken.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
 test.serial(
-  'SESSION-10 to SESSION-99: blocks and paths take every transition of the spec’s machines and of the server’s',
+  'blocks and paths take every transition of the spec’s machines and of the server’s',
   async (t) => {
     const coverage = new TransitionCoverage()
     const paths = [...plainPrograms, interruptedHandshake, ...localSessionPaths(), ...sessionPaths()]
@@ -46,11 +47,18 @@ test.serial(
     // The session's machines have no stops, bad frames, words or failed logins, so these paths run without them.
     for (const probe of connectionProbes) await coverage.during(probe)
     t.deepEqual(coverage.missedOutcomes(connectionMachine), [])
+    assertTaken(
+      t,
+      coverage.rules(sessionMachine, localSessionMachine),
+      `SESSION-17 SESSION-25 SESSION-31 SESSION-33 SESSION-41 SESSION-42 SESSION-43 SESSION-44 SESSION-46
+      SESSION-55 SESSION-60 SESSION-64 SESSION-72 SESSION-91 SESSION-92 SESSION-93 SESSION-94 SESSION-96
+      SESSION-97 SESSION-98`,
+    )
   },
 )
 
 test.serial(
-  'SESSION-53: a lagging learner may not list a session that it has not asked its leader for',
+  'a lagging learner may not list a session that it has not asked its leader for (SESSION-53)',
   async (t) => {
     const comparison = new Comparison('global', new TransitionCoverage())
     await comparison.take({ type: 'elect', server: 1, keepsHeld: true })

@@ -117,7 +117,7 @@ const pendingPairs = writes.flatMap((first) =>
   ]),
 )
 
-test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also with pending writes', (t) => {
+test('TREE-14, TREE-31, TREE-52, TREE-54: the implementation’s tree equals the spec’s, also with pending writes', (t) => {
   const lags = fc.infiniteStream(fc.integer({ min: 0, max: 5 }))
   const closings = fc.array(fc.nat(30), { maxLength: 3 })
   const succeeded = new Set<string>()

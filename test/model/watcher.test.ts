@@ -13,6 +13,7 @@ import type { Watches } from '../../spec/watcher/watcher-model.js'
 import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
 import { runs } from '../support/runs.js'
 import { assertPrograms } from './support/assert-programs.js'
+import { assertTaken } from './support/assert-taken.js'
 import { type Action, connect, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 import { serviceOverMachine } from './watcher/machine-service.js'
@@ -34,6 +35,12 @@ test.serial(
       }
     })
     t.deepEqual(coverage.missedOutcomes(watchTablesMachine, watchEntryMachine), [])
+    assertTaken(
+      t,
+      coverage.rules(watchTablesMachine),
+      `WATCHER-21 WATCHER-22 WATCHER-23 WATCHER-25 WATCHER-30 WATCHER-31 WATCHER-32 WATCHER-33 WATCHER-34
+      WATCHER-51 WATCHER-61 WATCHER-62 WATCHER-63 WATCHER-64 WATCHER-70`,
+    )
   },
 )
 

@@ -62,7 +62,7 @@ test('SERVICE-72: a snapshot taken under load is the tree after one transaction'
   }
 })
 
-test('SERVICE-73: a restored tree replaces all, sessions end, and later writes survive a restart', async (t) => {
+test('SERVICE-73, SERVICE-74: a restored tree replaces all, sessions end, and later writes survive a restart', async (t) => {
   const dataDir = temporaryFolder(t)
   let server = await start(dataDir)
   const client = await connectClient({ port: server.port })

@@ -224,7 +224,7 @@ function stateOf(replicas: Replicas, sid: number, id: bigint): string {
   return sessions(replicas, 1).isOpen(id) ? 'becomingGlobal' : 'ended'
 }
 
-test('SESSION-90 to SESSION-99: a local session follows the spec’s machine, whatever its clients do', (t) => {
+test('a local session follows the spec’s machine, whatever its clients do', (t) => {
   const steps = fc.array(
     fc.constantFrom<Step>('ASK_TO_OWN', 'RENEW_HERE', 'RENEW_ELSEWHERE', 'CREATED', 'CLOSE'),
     { maxLength: 12 },

@@ -81,7 +81,7 @@ function answers(fixture: LeaderFixture, all: readonly ReconfigCase[]) {
   return all.map(({ title, ask }) => [title, names.get(reply(fixture.bench, ask(places)).err)])
 }
 
-test('RECONFIGURATION-10 to RECONFIGURATION-15: good and bad requests', (t) => {
+test('RECONFIGURATION-10, RECONFIGURATION-11, RECONFIGURATION-12, RECONFIGURATION-13, RECONFIGURATION-14, RECONFIGURATION-15: good and bad requests', (t) => {
   const expected = (all: readonly ReconfigCase[]) =>
     all.map(({ title, apache, ours = apache }) => [title, ours])
   const two = new LeaderFixture([1, 2])
@@ -106,7 +106,7 @@ test('RECONFIGURATION-11: nothing else is looked at while a change is pending, a
   t.deepEqual(fixture.bench.logged.at(-1)!.txn, { op: 'error', err: ErrorCode.SessionMoved })
 })
 
-test('RECONFIGURATION-20, RECONFIGURATION-60 to RECONFIGURATION-63: a change is proposed with its zxid as version, and clients see it', (t) => {
+test('RECONFIGURATION-20, RECONFIGURATION-60, RECONFIGURATION-61, RECONFIGURATION-62, RECONFIGURATION-63: a change is proposed with its zxid as version, and clients see it', (t) => {
   const fixture = new LeaderFixture([1, 2])
   const { bench } = fixture
   const refused = reply(bench, {})

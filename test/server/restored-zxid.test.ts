@@ -32,7 +32,7 @@ function chosen(...args: Parameters<typeof restoredZxid>): bigint | string {
   }
 }
 
-test('RESTORATION-41 to RESTORATION-44: a folder gets the zxid of the spec, or is refused as there', (t) => {
+test('RESTORATION-41, RESTORATION-42, RESTORATION-43, RESTORATION-44: a folder gets the zxid of the spec, or is refused as there', (t) => {
   const seen = new Set<string>()
   fc.assert(
     fc.property(folder, backup, fc.option(zxid, { nil: undefined }), (state, stored, named) => {

@@ -47,7 +47,7 @@ function client(request = set, localSessions = false) {
 const breaks = (t: ExecutionContext, rule: string, work: () => void) =>
   t.is(t.throws(work, { instanceOf: Violation }).rule, rule)
 
-test('SERVICE-23, SERVICE-55: writes take effect in the order in which they were sent, without gaps', (t) => {
+test('writes take effect in the order in which they were sent, without gaps (SERVICE-23, SERVICE-55)', (t) => {
   const { history } = client()
   for (const xid of [1, 2, 3]) history.ask(xid, set, 1)
   history.ordered(1, 0, 1n)
@@ -59,7 +59,7 @@ test('SERVICE-23, SERVICE-55: writes take effect in the order in which they were
   breaks(t, 'SERVICE-23', () => history.ordered(2, 0, 1n))
 })
 
-test('SESSION-50, SESSION-51: a session that has moved accepts requests through its new connection only', (t) => {
+test('a session that has moved accepts requests through its new connection only (SESSION-50, SESSION-51)', (t) => {
   const { history } = client()
   history.claims()
   history.moved(2)
@@ -70,7 +70,7 @@ test('SESSION-50, SESSION-51: a session that has moved accepts requests through 
   breaks(t, 'SESSION-50', () => history.ordered(2, ErrorCode.SessionMoved, 1n))
 })
 
-test('SESSION-51, SESSION-54: a move to a deposed leader does not bind the next one', (t) => {
+test('a move to a deposed leader does not bind the next one (SESSION-51, SESSION-54)', (t) => {
   const lateWrite = (movedIn: number) => () => {
     const { history } = client()
     history.claims()
@@ -82,7 +82,7 @@ test('SESSION-51, SESSION-54: a move to a deposed leader does not bind the next 
   breaks(t, 'SESSION-51', lateWrite(3))
 })
 
-test('SESSION-95: a write that outlives its session has the identities of its client', (t) => {
+test('a write that outlives its session has the identities of its client (SESSION-95)', (t) => {
   const acl = [{ perms: 31, id: { scheme: 'auth', id: '' } }]
   const header = (zxid: bigint, type: number) => ({ clientId: session, cxid: 1, zxid, time: 9000, type })
   const createAfterExpiry = (isAuthenticated: boolean) => {
@@ -102,7 +102,7 @@ test('SESSION-95: a write that outlives its session has the identities of its cl
   breaks(t, 'SERVICE-22', () => createAfterExpiry(false))
 })
 
-test('SERVICE-47, SERVICE-40: a client gets exactly the events of its watches, and in time', (t) => {
+test('a client gets exactly the events of its watches, and in time (SERVICE-47, SERVICE-40)', (t) => {
   const event = (path: string) => ({
     zxid: -1n,
     event: { type: EventType.NodeCreated, state: KeeperState.SyncConnected, path },
@@ -118,7 +118,7 @@ test('SERVICE-47, SERVICE-40: a client gets exactly the events of its watches, a
   t.notThrows(() => history.replied({ xid: 9, zxid: 2n, err: 0 }))
 })
 
-test('SERVICE-45: only the events of a session’s end may come in any order', (t) => {
+test('only the events of a session’s end may come in any order (SERVICE-45)', (t) => {
   const deleted = (path: string) => ({ type: EventType.NodeDeleted, state: KeeperState.SyncConnected, path })
   const tell = (endsSession: boolean, ...paths: string[]) => {
     const { order, history } = client()
@@ -134,7 +134,7 @@ test('SERVICE-45: only the events of a session’s end may come in any order', (
   breaks(t, 'SERVICE-42', () => tell(false, '/b', '/a'))
 })
 
-test('SESSION-20, SESSION-41, SESSION-42: which clients get a session, and with which timeout', (t) => {
+test('which clients get a session, and with which timeout (SESSION-20, SESSION-41, SESSION-42)', (t) => {
   const { order } = client()
   const asked = { timeOut: 4000, session, hasPassword: true, wasAlive: true }
   const given = { protocolVersion: 0, timeOut: 4000, sessionId: session, passwd: new Uint8Array(16) }
@@ -146,7 +146,7 @@ test('SESSION-20, SESSION-41, SESSION-42: which clients get a session, and with 
   breaks(t, 'SESSION-42', () => validateHandshake(order, asked, { ...given, timeOut: 0 }))
 })
 
-test('SESSION-51: a leader that has called a session expired takes no later write of it', (t) => {
+test('a leader that has called a session expired takes no later write of it (SESSION-51)', (t) => {
   const { history } = client()
   for (const xid of [1, 2, 3]) history.ask(xid, set, 1)
   history.ordered(1, ErrorCode.SessionExpired, 2n)
@@ -154,7 +154,7 @@ test('SESSION-51: a leader that has called a session expired takes no later writ
   t.notThrows(() => history.ordered(3, 0, 0x1_0000_0001n))
 })
 
-test('SESSION-92: local sessions excuse no loss of a global one', (t) => {
+test('local sessions excuse no loss of a global one (SESSION-92)', (t) => {
   const { order, shared, history } = client(set, true)
   order.openLocal(8n, 4000)
   for (const each of [history, new ClientHistory(8n, shared, 1)]) {
@@ -164,7 +164,7 @@ test('SESSION-92: local sessions excuse no loss of a global one', (t) => {
   t.like(shared, { expired: 2, lostLocal: 1 })
 })
 
-test('SERVICE-24, SERVICE-62: after an epoch’s first zxid a client may see the last write, but no earlier one', (t) => {
+test('after an epoch’s first zxid a client may see the last write, but no earlier one (SERVICE-24, SERVICE-62)', (t) => {
   const { history } = client()
   const see = (zxid: bigint) => () => history.replied({ xid: -2, zxid, err: 0 })
   see(0x2_0000_0000n)()
@@ -172,7 +172,7 @@ test('SERVICE-24, SERVICE-62: after an epoch’s first zxid a client may see the
   breaks(t, 'SERVICE-24', see(0n))
 })
 
-test('WIRE-80: only a write that is not committed gets ThrottledOp, and only with a throttle', (t) => {
+test('only a write that is not committed gets ThrottledOp, and only with a throttle (WIRE-80)', (t) => {
   const throttled = (xid: number) => ({ xid, zxid: 1n, err: ErrorCode.ThrottledOp })
   const { history: plain, shared } = client()
   plain.ask(1, set, 1)

@@ -59,7 +59,7 @@ test('SERVICE-56: recovery waits for a paused client that has lost its connectio
 for (const [title, schedule] of Object.entries(schedules))
   test(title, async (t) => t.is((await runSchedule(schedule)).violation, undefined))
 
-test('BROADCAST-86: a permanent fault doesn’t excuse endless elections', async (t) => {
+test('a permanent fault doesn’t excuse endless elections (BROADCAST-86)', async (t) => {
   // Server 3 gives up each epoch that it can't write, and stays in the elections.
   const prepare = (ensemble: SimulatedEnsemble) =>
     ensemble.queue.after(5000, () => {
@@ -72,7 +72,7 @@ test('BROADCAST-86: a permanent fault doesn’t excuse endless elections', async
   t.is((await runSchedule(fullData, { prepare })).violation?.rule, 'BROADCAST-86')
 })
 
-test('BROADCAST-86: a leader with slow links doesn’t excuse the whole phase', async (t) => {
+test('a leader with slow links doesn’t excuse the whole phase (BROADCAST-86)', async (t) => {
   const fault = { type: 'thinLink', sid: 3, direction: 'out', rate: 200, for: 5000 } as const
   const { violation, liveness } = await runSchedule({ ...phase, faults: [{ at: 11_000, fault }] })
   t.is(violation, undefined)

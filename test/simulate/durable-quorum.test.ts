@@ -35,7 +35,7 @@ const oracleOf = (...disks: SimulatedDisk[]) =>
 
 const log = { 'log.100000001': [logHeader(), record(0x100000001n), record(0x100000002n)] }
 
-test('BROADCAST-54: committed writes are synced on a majority', (t) => {
+test('committed writes are synced on a majority (BROADCAST-54)', (t) => {
   const written = diskWith(log, false)
   const oracle = oracleOf(diskWith(log), written, diskWith({}))
   const broken = t.throws(() => oracle.committed(0x100000002n), { instanceOf: Violation })
@@ -45,7 +45,7 @@ test('BROADCAST-54: committed writes are synced on a majority', (t) => {
   t.throws(() => oracle.committed(0x100000003n), { instanceOf: Violation })
 })
 
-test('BROADCAST-54: truncated transactions are not durable', (t) => {
+test('truncated transactions are not durable (BROADCAST-54)', (t) => {
   const cut = diskWith(log)
   const oracle = oracleOf(diskWith(log), cut, diskWith({}))
   oracle.committed(0x100000002n)
@@ -54,7 +54,7 @@ test('BROADCAST-54: truncated transactions are not durable', (t) => {
   t.throws(() => oracle.committed(0x100000002n), { instanceOf: Violation })
 })
 
-test('BROADCAST-28, BROADCAST-39, BROADCAST-47: a leader has its epoch and its history on the disks of a majority', (t) => {
+test('a leader has its epoch and its history on the disks of a majority (BROADCAST-28, BROADCAST-39, BROADCAST-47)', (t) => {
   const epochs = (accepted: number, current: number) => ({
     acceptedEpoch: [Buffer.from(String(accepted))],
     currentEpoch: [Buffer.from(String(current))],

@@ -34,7 +34,7 @@ const expireLate =
       void queue.after(session >> 56n === sid ? ms : 0, () => end(session))
   }
 
-test.serial('SESSION-57: only a faulty learner’s reports may be late, and not for ever', async (t) => {
+test.serial('only a faulty learner’s reports may be late, and not for ever (SESSION-57)', async (t) => {
   const slow: Fault = { type: 'slowDisk', sid: 4, factor: 2, for: forever }
   t.is(await observe(60, expireLate(4n, 26_000), slow), '')
   t.regex(await observe(60, expireLate(4n, 26_000)), /of server 4 doesn't expire/)
@@ -67,13 +67,13 @@ const readers = (count: number, sid = 1): Fault => ({
 })
 const idlers: Fault = { type: 'rudeClients', kind: 'idle', count: 2, sid: 1, for: forever }
 
-test.serial('WIRE-92: a reader’s wait is timed unless other readers hold its server’s memory', async (t) => {
+test.serial('a reader’s wait is timed unless other readers hold its server’s memory (WIRE-92)', async (t) => {
   t.is(await observe(50, starve(forever), readers(3)), '')
   t.regex(await observe(50, starve(forever), readers(1), idlers), /neither answers nor closes/)
 })
 
 test.serial(
-  'WIRE-92: a reader may be closed only after other readers have starved it for its timeout',
+  'a reader may be closed only after other readers have starved it for its timeout (WIRE-92)',
   async (t) => {
     t.is(await observe(10, starve(7000), readers(3)), '')
     t.regex(await observe(10, starve(3000), readers(3)), /closes a client/)
@@ -81,7 +81,7 @@ test.serial(
   },
 )
 
-test.serial('WIRE-84: a reader may be closed only once it has stalled', async (t) => {
+test.serial('a reader may be closed only once it has stalled (WIRE-84)', async (t) => {
   const close = async (kind: 'stalledReader' | 'idle', afterWelcome: number) => {
     const ensemble = new SimulatedEnsemble({ ...calm, duration: forever, faults: [], overload: true })
     ensemble.start()

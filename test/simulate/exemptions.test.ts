@@ -51,7 +51,7 @@ const slowDisk = (sid: number): Fault => ({ type: 'slowDisk', sid, factor: 10, f
 const cut = (from: number, to: number): Fault => ({ type: 'cut', from, to, for: 5000 })
 const unjustified = { message: /no fault justifies that/ }
 
-test('WIRE-87: a fault justifies the end of a role only on its server, and only while it lasts', (t) => {
+test('a fault justifies the end of a role only on its server, and only while it lasts (WIRE-87)', (t) => {
   t.notThrows(() => oracles(slowDisk(1)).lose(1, 5000))
   t.throws(() => oracles(slowDisk(1)).lose(1, 7000), unjustified)
   t.throws(() => oracles(slowDisk(1)).lose(2), unjustified)
@@ -64,14 +64,14 @@ test('WIRE-87: a fault justifies the end of a role only on its server, and only 
   t.throws(() => lose(1, 3 * tickTime), unjustified)
 })
 
-test('WIRE-87: a leader loses its role with its quorum, and learners with their leader', (t) => {
+test('a leader loses its role with its quorum, and learners with their leader (WIRE-87)', (t) => {
   t.throws(() => oracles(cut(1, 3)).lose(3), unjustified)
   t.notThrows(() => oracles(cut(1, 3), slowDisk(2)).lose(3))
   const { lose } = oracles(slowDisk(3))
   t.notThrows(() => [3, 1, 2].forEach((sid) => lose(sid)))
 })
 
-test('RECONFIGURATION-55: a leader may have an earlier list only with the same votes, in place of an overridden one', (t) => {
+test('a leader may have an earlier list only with the same votes, in place of an overridden one (RECONFIGURATION-55)', (t) => {
   const [earlier, last] = [0x100000001n, 0x200000001n]
   const lead = (sids: number[], overridden: bigint, hasStaticLists = true) => {
     const oracle = Object.assign(new ActiveMembers(configure(last, [1, 2, 3].map(voter))), { hasStaticLists })
@@ -82,7 +82,7 @@ test('RECONFIGURATION-55: a leader may have an earlier list only with the same v
     t.throws(wrong, { message: /leads with the configuration/ })
 })
 
-test('WIRE-87: a change of members ends only the roles that it changes, and only once', (t) => {
+test('a change of members ends only the roles that it changes, and only once (WIRE-87)', (t) => {
   const change = (...lines: string[]) => {
     const made = oracles({ type: 'reconfigure', voters: [], observers: [], moved: [] })
     made.kept.active = configure(1n, lines)
@@ -100,7 +100,7 @@ test('WIRE-87: a change of members ends only the roles that it changes, and only
   t.notThrows(() => change(voter(3), voter(4)).lose(3))
 })
 
-test('WIRE-86, CLIENT-22: a cut excuses only the sessions behind it, until it ends', (t) => {
+test('a cut excuses only the sessions behind it, until it ends (WIRE-86, CLIENT-22)', (t) => {
   const { roles, queue } = oracles(cut(1, 3))
   const protectedSids = () => [1, 2, 3].filter((sid) => roles.isUndisturbed(roles.termOf(sid)))
   t.deepEqual(protectedSids(), [2, 3])
@@ -111,7 +111,7 @@ test('WIRE-86, CLIENT-22: a cut excuses only the sessions behind it, until it en
   t.true(roles.isFaultlessSince(2, 4000))
 })
 
-test('SESSION-53: only a deposed leader and its learners may renew an ended session', (t) => {
+test('only a deposed leader and its learners may renew an ended session (SESSION-53)', (t) => {
   const { handshakes, serve, lose } = oracles()
   const renew = (sid: number) => () =>
     handshakes.answered(handshakes.sent(sid, { ...greeting, session }), granted)
@@ -133,7 +133,7 @@ function expireUnanswered(at: number, ...faults: Fault[]) {
   return { handshakes, queue }
 }
 
-test('SESSION-27: a session may end before its handshake is answered only after its timeout', (t) => {
+test('a session may end before its handshake is answered only after its timeout (SESSION-27)', (t) => {
   const fast = (sid: number): Fault => ({ type: 'clockRate', sid, rate: 1.1, for: 5000 })
   t.notThrows(() => expireUnanswered(timeOut))
   t.throws(() => expireUnanswered(timeOut - 100), { message: /does not exist/ })
@@ -141,7 +141,7 @@ test('SESSION-27: a session may end before its handshake is answered only after 
   t.throws(() => expireUnanswered(timeOut - 100, fast(1)), { message: /does not exist/ })
 })
 
-test('SESSION-27: a slow handshake excuses only the first timeout of its session', (t) => {
+test('a slow handshake excuses only the first timeout of its session (SESSION-27)', (t) => {
   const { handshakes, queue } = expireUnanswered(timeOut)
   t.true(handshakes.isAtRisk(session))
   t.false(handshakes.isAtRisk(session + 1n))
@@ -149,7 +149,7 @@ test('SESSION-27: a slow handshake excuses only the first timeout of its session
   t.false(handshakes.isAtRisk(session))
 })
 
-test('BROADCAST-85: a server that only claims a later epoch is not excused from serving', async (t) => {
+test('a server that only claims a later epoch is not excused from serving (BROADCAST-85)', async (t) => {
   const ensemble = new SimulatedEnsemble(calm)
   ensemble.start()
   await ensemble.runUntil(3000)
@@ -174,7 +174,7 @@ async function measureUnbounded(...faults: Fault[]): Promise<number> {
 }
 
 inGate(test)(
-  'BROADCAST-86: only a fault of the elected server’s links lifts the bound, and only while it lasts',
+  'only a fault of the elected server’s links lifts the bound, and only while it lasts (BROADCAST-86)',
   async (t) => {
     const thin = (sid: number): Fault => ({ type: 'thinLink', sid, direction: 'in', rate: 9000, for: 5500 })
     t.is(await measureUnbounded(thin(3)), 5000)

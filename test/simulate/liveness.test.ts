@@ -48,7 +48,7 @@ test('only the faults that reach the liveness phase become permanent', (t) => {
   )
 })
 
-test('BROADCAST-86: repeated elections extend a deadline by one failover at most', (t) => {
+test('repeated elections extend a deadline by one failover at most (BROADCAST-86)', (t) => {
   const queue = { now: calm.duration }
   const deadlines = new Deadlines(calm, queue)
   const electAndCheck = () => {

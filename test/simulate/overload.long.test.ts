@@ -24,6 +24,13 @@ for (const seed of seeds)
     t.is(violation, undefined, scheduleText(schedule))
   })
 
+test.serial(
+  'sessions may expire on a slow follower that has not yet noticed its disconnection',
+  async (t) => {
+    t.is((await runSchedule({ ...drawSchedule(5178555, size), undeclared: true })).violation, undefined)
+  },
+)
+
 async function loadBroken(mutant: Mutant): Promise<typeof runSchedule> {
   const broken = await importMutated('dist/src/simulate/ensemble/run-schedule.js', mutant)
   return (broken as { runSchedule: typeof runSchedule }).runSchedule

@@ -22,7 +22,7 @@ function drawFaults(random: Random, leader: number): readonly TimedFault[] {
   })
 }
 
-test('RESTORATION-30 to RESTORATION-33, RESTORATION-80: hold whatever fails meanwhile', async (t) => {
+test('RESTORATION-30, RESTORATION-31, RESTORATION-32, RESTORATION-33, RESTORATION-80: hold whatever fails meanwhile', async (t) => {
   t.timeout(900_000)
   const reports = new Set<string | null | undefined>()
   for (let seed = 1; seed <= seeds; seed++) {

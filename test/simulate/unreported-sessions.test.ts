@@ -1,4 +1,4 @@
-/** The timeout of a session whose learner is lost. */
+/** Sessions depend on the reports of their learners: they last while those arrive, and expire when the learner is lost. */
 // runner: computes, large
 import test from 'ava'
 import { Client } from '../../src/client/recording-client.js'
@@ -50,6 +50,32 @@ test('SESSION-83, SERVICE-56: activity that a lost learner had not reported exte
   t.log(`ended ${min} to ${max} ms after the last ping, with a timeout of ${timeOut}`)
   t.true(min < timeOut && min > timeOut - tickTime / 2 - 25, `${min}`)
   t.true(max <= timeOut + tickTime + 25, `${max}`)
+})
+
+test('SESSION-84: a client that pings in each third of its timeout keeps its session, on every kind of server', async (t) => {
+  const ensemble = new SimulatedEnsemble({
+    seed: 1,
+    servers: 3,
+    observers: 1,
+    clients: 0,
+    duration: 0,
+    faults: [],
+  })
+  const pass = (ms: number) => ensemble.runUntil(ensemble.queue.now + ms)
+  ensemble.start()
+  await pass(5000)
+  const connecting = Promise.all([1, 2, 3, 4].map((sid) => clientOf(ensemble, `server${sid}`)))
+  await pass(20)
+  const clients = await connecting
+  for (const client of clients) void client.greet({ timeOut }).catch(() => {})
+  for (let pings = 0; pings < 30; pings++) {
+    await pass(timeOut / 3)
+    for (const client of clients) void client.ping().catch(() => {})
+  }
+  t.deepEqual(
+    clients.map(({ sessionId }) => ensemble.order.isAlive(sessionId)),
+    [true, true, true, true],
+  )
 })
 
 function clientOf({ network }: SimulatedEnsemble, host: string): Promise<Client> {

@@ -6,7 +6,7 @@ import { readerTests } from './reader.js'
 const test = readerTests()
 const read = (name: string): string => readFileSync(`dist/site/${name}`, 'utf8')
 
-/** Runs in the page: clicks each part of each drawing, and returns its rule and the address to which the browser would go. */
+/** Runs in the page: clicks each part of each drawing, and each rule that it offers. Returns the rules, and the addresses to which the browser would go. */
 const clickAll = `(() => {
   let address
   const stay = (event) => {
@@ -14,16 +14,22 @@ const clickAll = `(() => {
     event.preventDefault()
   }
   navigation.addEventListener('navigate', stay)
+  // Each dialog would lay out the entire page again, so it stays outside.
+  let choice
+  document.body.appendChild = (dialog) => ((choice = dialog), { showModal() {} })
   for (const fold of document.querySelectorAll('details')) fold.open = true
   const parts = [...document.querySelectorAll('svg [data-cites]')].filter((part) => part.closest('svg').clientWidth > 0)
-  return parts.map((part) => {
+  return parts.flatMap((part) => {
     address = ''
+    choice = undefined
     part.dispatchEvent(new MouseEvent('click', { bubbles: true }))
-    return [part.dataset.cites.match(/[A-Z]+-\\d+/)[0], address]
+    const addresses = [...(choice?.querySelectorAll('a') ?? [])].map((link) => link.href.replace(/^.*\\//, ''))
+    return [...new Set(part.dataset.cites.match(/[A-Z]+-\\d+/g))].map((id, at) => [id, addresses[at] ?? address])
   })
 })()`
 
-test('each arrow of each page leads to its rule', async (t, { page, go }) => {
+test('each arrow of each page leads to each of its rules', async (t, { page, go }) => {
+  t.timeout(600_000)
   const pages = new Map(
     ['index.html', ...sitePages.map(({ name }) => name)].map((name) => [name, read(name)]),
   )
@@ -41,12 +47,38 @@ test('each arrow of each page leads to its rule', async (t, { page, go }) => {
   }
 })
 
+test('an arrow of several transitions leads to the rule that they share, also by keyboard', async (t, {
+  page,
+  go,
+}) => {
+  for (const [name, rule] of [
+    ['a change: one event', 'WATCHER-36'],
+    ['a read sets a watch', 'WATCHER-20'],
+  ] as const) {
+    await go('diagrams.html')
+    await page.getByRole('link', { name: new RegExp(`^${name.replaceAll(' ', ' ?')}`) }).press('Enter')
+    await t.notThrowsAsync(page.waitForURL(`**/watcher.html#${rule}`))
+  }
+})
+
+test('an arrow with several rules offers each with its text', async (t, { page, go }) => {
+  await go('watcher.html')
+  await page.getByRole('link', { name: /^reconnect, ?changed/ }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /^WATCHER-63: .*child watch/ })
+    .click()
+  t.regex(page.url(), /#WATCHER-63$/)
+  t.is(await page.locator('dialog[open]').count(), 0)
+})
+
 test('a rule opens its simplest picture, also one of another chapter', async (t, { page, go }) => {
   await go('session.html')
   await page.locator('#SESSION-46 .to-drawing').click()
   await page.locator('dialog .overview .is-marked').first().waitFor()
   await go('reconfiguration.html?drawing#RECONFIGURATION-47b')
   await page.locator('dialog .is-marked text', { hasText: 'a quorum has' }).click()
+  await page.locator('.cited a', { hasText: 'BROADCAST-21' }).click()
   await t.notThrowsAsync(page.waitForURL(/broadcast\.html#BROADCAST-21$/))
 })
 

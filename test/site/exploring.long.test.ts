@@ -51,7 +51,7 @@ readerTest('the page checks a variant, and shows what it finds', async (t, { go,
   await go('explorer.html#variant=zookeeper-4685')
   await page.getByRole('button', { name: 'Check every state' }).click()
   await page.locator('.violation').waitFor({ timeout: 60_000 })
-  t.regex(await page.locator('.verdict').innerText(), /^violated: [\d,]+ states/)
+  t.regex(await page.locator('.verdict').innerText(), /^violated: ensemble with .*; [\d,]+ states/)
   t.regex(await page.locator('.violation').innerText(), /BROADCAST-/)
   t.deepEqual(complaints(), [])
 })
@@ -126,7 +126,7 @@ readerTest('who reads how servers agree can watch a write being committed', asyn
 
 readerTest('a file that is not there is said', async (t, { go, page }) => {
   await go('explorer.html#file=nowhere.txt')
-  t.regex(await page.locator('.remark').innerText(), /there is no file nowhere\.txt/)
+  t.regex(await page.locator('.remark').innerText(), /nowhere\.txt: no such file/)
 })
 
 readerTest("a counterexample is walked on somebody's own variant", async (t, { go, page, complaints }) => {
@@ -141,11 +141,16 @@ readerTest('a variant that the model does not show is said', async (t, { go, pag
   t.regex(await page.locator('.remark').innerText(), /changes no machine of the model tree/)
 })
 
-readerTest('an address that makes no sense opens the usual model', async (t, { go, page, complaints }) => {
-  await go('explorer.html#model=nothing&servers=-4&path=9999.x.1&at=77&variant=none')
-  t.is(await page.getByLabel('model').inputValue(), 'ensemble')
-  t.deepEqual(complaints(), [])
-})
+readerTest(
+  'invalid bounds and steps in an address are left out, and an unknown model is refused',
+  async (t, { go, page, complaints }) => {
+    await go('explorer.html#servers=-4&path=9999.x.1&at=77&variant=none')
+    t.is(await page.getByLabel('model').inputValue(), 'ensemble')
+    await go('explorer.html#model=nothing')
+    t.regex(await page.locator('.remark').innerText(), /no model "nothing"/)
+    t.deepEqual(complaints(), [])
+  },
+)
 
 readerTest('a variant whose function throws is checked, and the step shown that fails', async (t, reader) => {
   const { go, page, complaints } = reader
@@ -220,6 +225,8 @@ readerTest('a shared election opens at its end, and continues from any step', as
   t.true(table.x + table.width < (await page.locator('.allowed').boundingBox())!.x)
   await page.locator('.allowed').getByRole('button', { name: 'server 1: it crashes' }).click()
   await page.waitForURL(/path=0\.2\.2\.3\.0\.1$/)
+  await page.goBack()
+  await page.waitForURL(/&at=5$/)
   await page.goBack()
   t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')
 })

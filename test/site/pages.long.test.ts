@@ -33,7 +33,7 @@ test('the checklist has the whole text of each clause in its page’s order, and
   t.is(listed.length, clauses.length)
   for (const [at, { id, text }] of clauses.entries())
     t.true(letters(listed[at]!).includes(letters(text.replaceAll(/\]\([a-z.#][^)]*\)|```\w+|[<>]/g, ''))), id)
-  for (const name of ['spec', 'if-you-know-raft', 'writing-a-server'])
+  for (const name of ['spec', 'writing-a-server'])
     t.true(pages.get(`${name}.html`)!.includes('href="traceability.html?class=Essential"'), name)
 })
 
@@ -91,11 +91,11 @@ test('a deviation’s issue is a link, below its rule and in the lists', (t) => 
   for (const name of ['broadcast', 'deviations']) t.true(pages.get(`${name}.html`)!.includes(link), name)
 })
 
-test('a guide’s path in a rule is a link', (t) => {
+test('a file’s path in a rule is a link', (t) => {
   const sections = [...pages.values()]
     .flatMap((html) => html.match(/<section class="rule"[^]*?<\/section>/g) ?? [])
     .join('')
-  t.true(sections.includes('<a href="findings.html#clients">docs/findings.md#clients</a>'))
+  t.true(sections.includes('<a href="index.html#file=pravega-66.txt">docs/bugs/pravega-66.txt</a>'))
   t.is(sections.replaceAll(/<a .*?<\/a>/g, '').match(/docs\/\S+\.md/g), null)
 })
 

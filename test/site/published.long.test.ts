@@ -47,9 +47,9 @@ publishedTest('every link of every page leads to a file of the site', async (t, 
 })
 
 publishedTest('a preview of a link has a title, a text and a picture', async (t, { go, page }) => {
-  await go('if-you-know-raft.html')
+  await go('how-servers-agree.html')
   const content = async (name: string) => page.locator(`meta[${name}]`).getAttribute('content')
-  t.is(await content('property="og:title"'), 'If you know Raft')
+  t.is(await content('property="og:title"'), 'How servers agree')
   t.regex((await content('name="description"'))!, /^ZooKeeper.*\.$/)
   const picture = new URL((await content('property="og:image"'))!, page.url())
   t.is((await fetch(picture)).headers.get('content-type'), 'image/png')
@@ -66,7 +66,7 @@ publishedTest('the door starts the film', async (t, { go, page, complaints }) =>
 
 publishedTest('the film of a bug plays to the broken rule', async (t, { go, page, complaints }) => {
   await go('deviations.html')
-  await page.getByRole('link', { name: 'Play the animation' }).first().click()
+  await page.getByRole('link', { name: 'Animation', exact: true }).first().click()
   await page.locator('.stage').waitFor()
   await page.locator('.time-line input').press('End')
   t.regex(await page.locator('.told').innerText(), /BROADCAST-77/)

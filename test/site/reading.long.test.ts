@@ -93,29 +93,24 @@ readerTest('the outline follows the reader, and a phone has it in its menu', asy
 readerTest('on a phone, a table of sentences has whole lines, and names its columns', async (t, reader) => {
   const { go, page } = reader
   await page.setViewportSize({ width: 390, height: 844 })
-  await go('if-you-know-raft.html')
-  const cell = page.getByRole('cell', { name: /^Raft: Before the election/ })
+  await go('prove.html')
+  const cell = page.getByRole('cell', { name: /^how the server enforces it: It refuses negative/ })
   t.true((await cell.boundingBox())!.width > 300)
 })
 
 readerTest('a wide screen shows all columns of the widest tables', async (t, { go, page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
-  for (const name of ['known-bugs', 'findings', 'configuration', 'client-libraries']) {
+  for (const name of ['known-bugs', 'deviations', 'configuration', 'client-libraries']) {
     await go(`${name}.html`)
     t.is(await page.evaluate<number>(cut('.table')), 0, name)
   }
 })
 
-readerTest('a row of the comparison with Raft leads to its scene or film', async (t, reader) => {
+readerTest('a link to a scenario plays it', async (t, reader) => {
   const { go, page, complaints } = reader
-  for (const [row, title] of [
-    ['The follower has entries that the leader lacks', 'TRUNC: the write is removed'],
-    ['Can two servers think that they lead?', 'Disloyal'],
-  ] as const) {
-    await go('if-you-know-raft.html')
-    await page.getByRole('row', { name: row }).getByRole('link').last().click()
-    t.is(await page.locator('.told h2').innerText(), title)
-  }
+  await go('how-servers-agree.html')
+  await page.getByRole('link', { name: 'watch that happen' }).click()
+  t.is(await page.locator('.told h2').innerText(), 'Disloyal')
   t.deepEqual(complaints(), [])
 })
 

@@ -64,7 +64,8 @@ readerTest(
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await go('index.html#chapter=two-holders')
     await page.locator('.stage').waitFor()
-    for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight')
+    // Eight steps, and the introductions of the scenes between them.
+    for (let step = 0; step < 10; step++) await page.keyboard.press('ArrowRight')
     const holder = (number: number) => page.getByRole('button', { name: `Client ${number}: I hold the lock` })
     await holder(2).waitFor()
     t.is(await page.evaluate('document.getAnimations().length'), 0)

@@ -51,7 +51,9 @@ for (const [name, [clicks, end]] of Object.entries(walks))
     const { machines } = runnables.get(name)!
     const snapshots = [...readRun(address).start.snapshots]
     for (const mark of clicks.split(' ')) {
-      await (mark === 'packet' ? page.locator('.packets button:enabled') : phrase(page, `/${mark}`)).click()
+      await (
+        mark === 'packet' ? page.locator('.packets [aria-disabled=false]') : phrase(page, `/${mark}`)
+      ).click()
       const choice = page.locator('.run-note button').first()
       if (await choice.isVisible()) await choice.click()
       const { to = 0, event } = readRun(new URL(page.url()).hash).path.at(-1)!.offer

@@ -27,9 +27,9 @@ const firstPages = {
   'two-phase commit': 'how-servers-agree',
   'what happens when the leader dies': 'index',
   'getting started': 'index',
-  'how many servers do I need': 'if-you-run-zookeeper',
-  'ZooKeeper vs Raft': 'if-you-know-raft',
-  'service discovery': 'using-recipes',
+  'how many servers do I need': 'running',
+  'ZooKeeper vs Raft': 'how-servers-agree',
+  'service discovery': 'concepts',
   'connection loss': 'using-the-client',
   permissions: 'acl',
   quota: 'tree',
@@ -38,10 +38,10 @@ const firstPages = {
   NoNodeException: 'wire',
   tickTime: 'configuration',
   docker: 'running',
-  prometheus: 'admin',
+  prometheus: 'running',
   backups: 'backup',
-  kerberos: 'security',
-  'add a server': 'if-you-run-zookeeper',
+  kerberos: 'running',
+  'add a server': 'changing-members',
 }
 
 test('30 queries of newcomers each find their page first', (t) => {
@@ -58,12 +58,12 @@ const termsByPlace = {
   'concepts.html#leader-followers-and-observers': ['CAP theorem', 'high availability', 'read replica'],
   'how-servers-agree.html': ['consensus', 'state machine replication'],
   'how-servers-agree.html#a-write-gets-no-answer': ['exactly once'],
-  'why-writes-are-safe.html': ['Byzantine'],
+  'how-servers-agree.html#why-no-write-is-lost': ['Byzantine'],
   'using-the-client.html#retrying': ['exponential backoff'],
   'running.html#limits': ['backpressure', 'rate limiting'],
   'upgrading.html#a-rolling-upgrade': ['rolling upgrade'],
   'running.html#is-it-alive-is-it-ready': ['health check'],
-  'security.html#tls-for-clients': ['mTLS'],
+  'running.html#tls-for-clients': ['mTLS'],
   'deviations.html': ['where Apache deviates'],
   'changing-members.html': ['scale'],
   'backup.html': ['disaster recovery'],
@@ -136,7 +136,7 @@ test('words that no page has find nothing', (t) => {
   for (const typed of ['', ' ?* ', 'xylophone', 'session-999']) t.deepEqual(find(typed), [], typed)
 })
 
-test('a synonym of the glossary finds the pages’ own words', (t) => {
+test('a synonym finds the pages’ own words', (t) => {
   t.is(first('zxid overflow'), 'log-messages.html#zxid-lower-32-bits-have-rolled-over')
   t.is(first('temporary'), first('ephemeral'))
 })
@@ -166,4 +166,27 @@ test('an operation and a question find their rules', (t) => {
   t.true(find('setWatches').some(({ row }) => row.name.startsWith('WATCHER-60')))
   const answers = find('what happens to watches when a session moves').slice(0, 6)
   t.true(answers.some(({ row }) => row.name.startsWith('SESSION-45')))
+})
+
+test('mistyped words and ids, and a diagram’s subject, find their place among the first three', (t) => {
+  const places = {
+    ephermal: /glossary\.ephemeral$/,
+    wach: /glossary\.watch$/,
+    zxdi: /glossary\.zxid$/,
+    'ELECTON-47': /#ELECTION-47$/,
+    'election 47': /#ELECTION-47$/,
+    session33: /#SESSION-33$/,
+    'watcher diagram': /#drawing-overview-watchLife$/,
+    'diagram of sessions': /#drawing-\w+-session$/,
+  }
+  for (const [typed, place] of Object.entries(places)) {
+    const first3 = find(typed)
+      .slice(0, 3)
+      .map(({ row }) => row.to)
+    t.true(
+      first3.some((to) => place.test(to)),
+      `${typed}: ${first3.join(' ')}`,
+    )
+  }
+  t.false(find('ELECTION-47').some(({ row }) => row.to.startsWith('traceability.html')))
 })

@@ -228,7 +228,7 @@ readerTest('counterexamples and traces open as films', async (t, reader) => {
   t.regex(await step(page), /A client connects/)
   t.deepEqual(complaints(), [])
   await watch(reader, 'file=nowhere.txt')
-  t.regex(await page.locator('.remark').innerText(), /there is no file nowhere\.txt here/)
+  t.regex(await page.locator('.remark').innerText(), /nowhere\.txt: no such file/)
 })
 
 readerTest('a page that is opened from disk says that it needs a server', async (t, { page }) => {

@@ -9,13 +9,12 @@ import { loadModel, loadProcedure } from '../../check/io/model-file.js'
 import { importFile } from '../../check/io/source-file.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { InputError, didYouMean } from '../../check/model/input-error.js'
-import { decodeEvent } from '../../server/trace/trace-codec.js'
-import { isPostmortem } from '../../site/animation/opened/postmortem-story.js'
 import { apiPages } from '../../site/io/api-pages.js'
 import { rebuildStaleSite } from '../../site/io/rebuild-site.js'
 import { serveSite } from '../../site/io/serve-site.js'
 import { isSiteBuilt } from '../../site/io/site-archive.js'
 import { procedureModule, variantModules } from '../../site/io/variant-modules.js'
+import { detectKind } from '../../site/file-kind.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
@@ -139,7 +138,8 @@ export function openedNamed(given: string): OpenedPage {
   if (!statSync(given).isFile())
     throw new InputError(`${given} is a directory; expected a counterexample or a trace`)
   const file = { name: basename(given), text: decodeText(readFileSync(given)) }
-  if (isTrace(file.text) || isPostmortem(file.text)) return { page: `#${named({ file: file.name })}`, file }
+  const kind = detectKind(file.text, given)
+  if (kind === 'trace' || kind === 'post-mortem') return { page: `#${named({ file: file.name })}`, file }
   // Parse it here too, so that its errors appear in the terminal.
   const { model, variant } = readCounterexampleFile(given).request
   if (isModelFile(model) && existsSync(model))
@@ -160,14 +160,3 @@ const named = (fields: Readonly<Record<string, string>>): string =>
   Object.entries(fields)
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
     .join('&')
-
-/** A server's trace: its first line is an event. */
-function isTrace(text: string): boolean {
-  const [line = ''] = text.trimStart().split('\n', 1)
-  try {
-    decodeEvent(line, 1)
-    return true
-  } catch {
-    return false
-  }
-}

@@ -114,9 +114,20 @@ export function overviewArrows(chart: Chart, lane: Lane): readonly OverviewArrow
       )
     return {
       ...(same.find(({ look }) => look === 'normal') ?? same[0]!),
-      transitions: same.flatMap(({ transitions }) => transitions),
+      transitions: citingSharedRules(same.flatMap(({ transitions }) => transitions)),
     }
   })
+}
+
+/** An arrow that stands for several transitions is explained by the rules that they all cite, if there are any. */
+function citingSharedRules(transitions: readonly ChartTransition[]): readonly ChartTransition[] {
+  const isShared = (rule: string) => transitions.every(({ rules }) => rules.includes(rule))
+  if (!transitions[0]!.rules.some(isShared)) return transitions
+  return transitions.map(({ rules, clauses = [], ...rest }) => ({
+    ...rest,
+    rules: rules.filter(isShared),
+    clauses: isShared(rules[0]!) ? clauses : [],
+  }))
 }
 
 /** A transition of an outer state can be drawn from each box within that state. That of an omitted state is omitted too. */

@@ -27,7 +27,7 @@ export interface Animator {
   next(withRoutine: boolean): AutomaticStep | undefined
   doable(): readonly AvailableCommand[]
   /**
-   * Executes a user's command. Throws an Error if it isn't possible.
+   * Executes a user's command on the last step's state, and adds one step. Throws an Error if it isn't possible.
    * @param moment seconds from the start; by default shortly after the last step
    */
   do(command: string, moment?: number): void

@@ -39,6 +39,19 @@ export interface ServerPicture {
   readonly state: string
 }
 
+/** A server of which nothing more is known. */
+export const plainServer = (name: string, role: Role, isServing = false): ServerPicture => ({
+  name,
+  role,
+  isServing,
+  leader: null,
+  vote: null,
+  epoch: 0,
+  log: [],
+  machine: '',
+  state: '',
+})
+
 export interface Znode {
   readonly path: string
   readonly data: string
@@ -88,6 +101,16 @@ export type Place = `${'server' | 'client'} ${number}`
 /** The kind of a message, which has its own colour and shape. */
 export type MessageKind = 'vote' | 'epoch' | 'sync' | 'write' | 'ack' | 'commit' | 'client' | 'notice'
 
+const messageKinds: Readonly<Record<string, MessageKind>> = {
+  ...Object.fromEntries(['PROPOSAL', 'INFORM', 'REQUEST'].map((type) => [type, 'write'])),
+  ...Object.fromEntries(['COMMIT', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE'].map((type) => [type, 'commit'])),
+  ACK: 'ack',
+}
+
+/** @param type of a packet between a leader and a learner */
+export const kindOfPacket = (type: string): MessageKind =>
+  messageKinds[type] ?? (/INFO$|^ACKEPOCH|^NEWLEADER/.test(type) ? 'epoch' : 'sync')
+
 export interface MessageContent {
   readonly meaning: string
   readonly fields: readonly (readonly [name: string, value: string])[]
@@ -128,6 +151,8 @@ export interface Frame {
   readonly text: string
   readonly rules: readonly string[]
   readonly passage?: Passage
+  /** The ids of the messages that the user holds back after this step. */
+  readonly held?: readonly number[]
   /** The sentence names a fault. */
   readonly isFault?: boolean
   /** The server or client that takes the step. */

@@ -1,9 +1,8 @@
 /**
- * The playback state of an animation, driven by `use-player.ts`: play, pause, seek and step. Each caption stays long enough to be
- * read. Once the user intervenes, the scripted scenes (the "story") end, and the simulation continues freely from that moment.
+ * The playback state of an animation: one finite list of steps (`Frame`), and one position in it. Everything shown follows from
+ * these two. A user's command replaces the steps after the position, so the story and the commands determine the list.
  *
- * A `Frame` is one step of the simulation, and `maker` generates them. Times are seconds of the animation. Tiny offsets such as 1e-6
- * keep comparisons on the intended side of a boundary despite rounding.
+ * Times are seconds of the animation. Offsets such as 1e-6 keep comparisons on the intended side of a boundary despite rounding.
  */
 import { type Caption, captionsOf, readingTime } from './captions.js'
 import type { Scene, Story } from './chapters/chapter.js'
@@ -13,8 +12,8 @@ import type { Animation, Flight, Frame, Place } from './picture.js'
 
 /** Seconds of the animation that pass in a second, at most: slow enough to see what happens. */
 const pace = 0.55
-/** Seconds for which the animation is made in advance, to know how long each caption lasts. */
-const ahead = 6
+/** Seconds for which the servers continue after a command. Servers without a quorum would repeat their votes for ever. */
+const horizon = 60
 
 /** A user's command, and its time. */
 export interface Intervention {
@@ -23,34 +22,23 @@ export interface Intervention {
   readonly at: number
 }
 
-/** Rounded up, so that the step of this moment is included. */
-const hundredths = (seconds: number): number => Math.ceil(seconds * 100 - 1e-6) / 100
-
 const nothingSaid: Caption = { text: '', rules: [], from: 0, to: 0 }
 
 export class Player {
   time = 0
   isPlaying = false
-  speed = 1
-  private maker: Animator
-  private did: readonly Intervention[] = []
-  /** When the user first intervened; null while the script plays. */
-  private takenOverAt: number | null = null
-  private animation: Animation
-  private captions: readonly Caption[] = []
-  /** How many frames the captions cover. */
-  private captionedFrames = 0
-  /** The latest moment that was shown. Frames beyond it exist, but the user can't seek to them. */
-  private reached = 0
+  private maker!: Animator
+  private animation!: Animation
+  private captions!: readonly Caption[]
+  /** `after` is the time of the step on which the command acted, and `frame` the index of its own step. */
+  private did: readonly (Intervention & { readonly after: number; readonly frame: number })[] = []
   /** The seconds of playback, regardless of the animation's pace. They drive the heartbeat animation. */
   pulse = 0
   /** The text to read, and the seconds for which it has been visible. */
   private reading = { text: '', seconds: 0 }
 
   constructor(readonly story: Story) {
-    this.maker = story.maker
-    this.animation = this.maker.animation
-    this.refresh()
+    this.show(story.maker)
   }
 
   /** Whether the user can hold messages back. */
@@ -60,12 +48,17 @@ export class Player {
 
   /** Whether the user has taken over from the script. */
   get isOwn(): boolean {
-    return this.takenOverAt !== null
+    return this.did.length > 0
   }
 
-  /** The user's commands, for the URL that reproduces this moment. */
-  get intervention(): { readonly from: number; readonly did: readonly Intervention[] } | null {
-    return this.takenOverAt === null ? null : { from: this.takenOverAt, did: this.did }
+  get interventions(): readonly Intervention[] {
+    return this.did
+  }
+
+  /** A short number for the present time, which shows the same step of the same scene. */
+  get moment(): number {
+    const earliest = Math.max(this.frame.at, Math.min(this.time, this.startOf(this.scene)))
+    return Number(Math.max(Math.floor(this.time * 100 + 1e-6) / 100, earliest).toFixed(6))
   }
 
   get frames(): readonly Frame[] {
@@ -99,14 +92,13 @@ export class Player {
     return text === '' ? [] : this.animation.frames.slice(from, this.at + 1)
   }
 
-  /** The animation's length so far. */
   get end(): number {
-    return this.isOwn ? Math.max(this.reached, this.time) : this.sceneEnd(this.scenes.length - 1)
+    return this.isOwn ? this.maker.end : this.sceneEnd(this.scenes.length - 1)
   }
 
   get scenes(): readonly Scene[] {
     const { scenes } = this.story
-    return this.takenOverAt === null ? scenes : scenes.filter(({ from }) => from <= this.takenOverAt!)
+    return scenes.filter(({ from }, at) => at === 0 || from < (this.did[0]?.after ?? Infinity))
   }
 
   /** The number of the current scene. A scene stays current at its end, until the next one begins. */
@@ -117,11 +109,13 @@ export class Player {
 
   /** Messages in transit. A lost one stays for a moment, so that its end is visible. */
   flights(fading = 0): readonly Flight[] {
-    const { time } = this
-    return this.animation.flights.filter(
-      ({ sentAt, endsAt = Infinity, isLost }) =>
-        sentAt <= time && time < endsAt + (isLost === true ? fading : 0),
-    )
+    const { time, frame } = this
+    return this.animation.flights
+      .filter(
+        ({ sentAt, endsAt = Infinity, isLost }) =>
+          sentAt <= time + 1e-6 && time + 1e-6 < endsAt + (isLost ? fading : 0),
+      )
+      .map((flight) => (frame.held?.includes(flight.id) ? { ...flight, isHeld: true } : flight))
   }
 
   /** The messages that the current caption has shown so far, one of each kind. */
@@ -144,12 +138,11 @@ export class Player {
 
   /** A message, in transit or not. */
   message(id: number): Flight | undefined {
-    return this.animation.flights.find((flight) => flight.id === id)
+    return [...this.flights(), ...this.animation.flights].find((flight) => flight.id === id)
   }
 
   /** Advances the time. A scene of the story stops at its end. */
-  advance(seconds: number): void {
-    const gone = seconds * this.speed
+  advance(gone: number): void {
     const { text, until } = this.passage()
     // A text can be read while the animation is paused, too.
     if (text !== this.reading.text) this.reading = { text, seconds: 0 }
@@ -160,14 +153,9 @@ export class Player {
     const left = until - this.time
     // Slow down so that the caption lasts for its remaining reading time (`unread`).
     const rate = unread > gone ? Math.min(pace, left / unread) : pace
-    const stop = this.isOwn ? Infinity : this.sceneEnd(this.scene)
+    const { stop } = this
     this.time = Math.min(this.time + gone * rate, stop, unread > gone ? until - 1e-5 : Infinity)
-    this.reached = Math.max(this.reached, this.time)
-    if (this.isOwn) {
-      this.goOn()
-      // No step is left that happens by itself: the user must continue.
-      if (this.time >= this.maker.end && this.maker.next(true) === undefined) this.isPlaying = false
-    } else if (this.time >= stop - 1e-4) {
+    if (this.time >= stop - 1e-4) {
       this.time = stop
       this.isPlaying = false
     }
@@ -187,21 +175,21 @@ export class Player {
     this.time = Math.max(0, Math.min(time, this.end))
   }
 
-  /** Moves by a number of captions, to the last step of each: 1 is the next, -1 the previous one. */
+  /** Moves to the next (1) or the previous (-1) text: the last step of a caption, or the introduction of a scene. */
   step(by: number): void {
     this.pause()
-    const { stops } = this
-    const current = this.time >= this.end - 1e-6 ? stops.length - 1 : this.captionAt
-    const next = stops[current + (this.isOpening && by < 0 ? by + 1 : by)]
-    if (next === undefined) return
-    this.time = next
-    this.reached = Math.max(this.reached, this.time)
-    if (this.isOwn) this.goOn()
+    const ends = this.captions.map(({ to }) => this.frames[to]!.at)
+    const stops = [...ends, ...(this.isOwn ? [] : this.scenes.map((_, at) => this.startOf(at)))].sort(
+      (a, b) => a - b,
+    )
+    const now = this.isSceneEmpty ? this.startOf(this.scene) : ends[this.captionAt]!
+    this.time =
+      (by > 0 ? stops.find((at) => at > now + 1e-6) : stops.findLast((at) => at < now - 1e-6)) ?? now
   }
 
   /** Just after the end of the previous scene. */
   startOf(scene: number): number {
-    return scene === 0 ? 0 : this.scenes[scene]!.from + 0.001
+    return scene === 0 ? 0 : this.scenes[scene]!.from + 0.01
   }
 
   toScene(number: number): void {
@@ -212,72 +200,55 @@ export class Player {
 
   /** The commands that are possible at this moment. */
   doable(): ReturnType<Animator['doable']> {
-    return (this.time < this.maker.end ? this.maker.upTo(this.time) : this.maker).doable()
+    return this.maker.upTo(this.moment + 1e-6).doable()
   }
 
-  /** Intervenes: executes a command now. */
-  do(command: string): void {
-    const at = hundredths(this.time)
-    this.takeOver(at)
-    this.maker.do(command, at)
-    this.did = [...this.did, { command, at }]
-    // Shows the step at once.
-    this.time = Math.max(at, this.maker.end)
-    this.reached = this.time
-    this.goOn()
-    this.refresh()
+  /**
+   * Executes a command on the step that is shown, and plays what follows. Throws an Error for an impossible one.
+   * @param until a time after which no steps are needed, because another command will follow
+   */
+  do(command: string, until = Infinity): void {
+    const { moment, at: shown } = this
+    const maker = this.maker.upTo(moment + 1e-6)
+    const after = maker.end
+    maker.do(command, moment)
+    this.did = [
+      ...this.did.filter(({ frame }) => frame <= shown),
+      { command, at: moment, after, frame: shown + 1 },
+    ]
+    this.time = maker.end
+    const last = Math.min(until + 1e-3, this.time + horizon)
+    for (let next = maker.next(true); next !== undefined && next.due <= last; next = maker.next(true))
+      next.take()
+    this.show(maker)
     this.isPlaying = true
   }
 
-  /** Repeats a user's commands. Throws an Error for an impossible one. */
-  repeat(did: readonly Intervention[], until: number): void {
-    for (const { command, at } of did) {
+  /** Repeats a user's commands, and pauses at a time. Throws an Error for an impossible one. */
+  repeat(did: readonly Intervention[], time: number): void {
+    for (const [number, { command, at }] of did.entries()) {
       this.time = at
-      if (this.isOwn) this.goOn()
-      this.do(command)
+      this.do(command, did[number + 1]?.at)
     }
-    this.time = until
-    this.reached = until
-    this.goOn()
+    this.seek(time)
     this.pause()
   }
 
-  /** Forgets what comes after a moment. */
-  private takeOver(at: number): void {
-    this.maker = this.maker.upTo(at)
-    this.did = this.did.filter((each) => each.at <= at)
-    this.takenOverAt = Math.min(this.takenOverAt ?? at, at)
-    this.takeSteps(at)
+  /** Returns to the story, at the moment when the user left it. */
+  undo(): void {
+    const [first] = this.did
+    this.did = []
+    this.show(this.story.maker)
+    this.repeat([], first?.at ?? this.time)
   }
 
-  /** Continues a little into the future. */
-  private goOn(): void {
-    this.takeSteps(this.time + ahead)
-    if (this.captionedFrames !== this.maker.animation.frames.length) this.refresh()
-  }
-
-  private takeSteps(until: number): void {
-    for (
-      let next = this.maker.next(true);
-      next !== undefined && next.due <= until;
-      next = this.maker.next(true)
-    )
-      next.take()
-  }
-
-  private refresh(): void {
-    this.animation = this.maker.animation
-    this.captionedFrames = this.animation.frames.length
-    this.captions = captionsOf(this.animation.frames, [
+  private show(maker: Animator): void {
+    this.maker = maker
+    this.animation = maker.animation
+    this.captions = captionsOf(this.frames, [
       ...this.scenes,
-      ...this.did.map(({ at }) => ({ from: at })),
+      ...this.did.map(({ after }) => ({ from: after })),
     ])
-  }
-
-  /** Where single steps lead: the end of each caption, and of a last scene without steps. */
-  private get stops(): readonly number[] {
-    const ends = this.captions.map(({ to }) => this.animation.frames[to]!.at)
-    return this.isOwn || this.end <= ends.at(-1)! ? ends : [...ends, this.end]
   }
 
   /** The current caption, or its provisional `beginning` while the whole sentence isn't true yet. */
@@ -292,16 +263,23 @@ export class Player {
     return this.captions.findLastIndex(({ from }) => from <= at)
   }
 
-  /** A scene has begun, and its first step has not been taken. */
+  /** A scene has begun, and no step of it has been taken. */
+  private get isSceneEmpty(): boolean {
+    return !this.isOwn && this.frame.at <= this.scenes[this.scene]!.from + 1e-6
+  }
+
   private get isOpening(): boolean {
-    return !this.isOwn && this.frame.at <= this.scenes[this.scene]!.from + 1e-6 && !this.isAtEnd
+    return this.isSceneEmpty && !this.isAtEnd
+  }
+
+  /** Where playback pauses. */
+  private get stop(): number {
+    return this.isOwn ? this.end : this.sceneEnd(this.scene)
   }
 
   /** The text that is to be read now, and when the next one comes. */
   private passage(): { readonly text: string; readonly until: number } {
-    const { frames } = this.animation
-    const stop = this.isOwn ? Infinity : this.sceneEnd(this.scene)
-    const { toldNow } = this
+    const { frames, stop, toldNow } = this
     return {
       text: this.isOpening ? this.scenes[this.scene]!.text : toldNow.text,
       until: Math.min(frames[toldNow.to + 1]?.at ?? Infinity, stop),

@@ -1,5 +1,6 @@
 /** A lightbox for the site's diagrams: opens an SVG in a dialog, where it can be zoomed, saved, or printed on A3. */
-import { saveDrawing } from './save-drawing.js'
+import { download, element } from './dom.js'
+import { standaloneSvg } from './save-drawing.js'
 
 const zoomStep = 1.25
 /** A small drawing isn't blown up more than this. */
@@ -10,17 +11,12 @@ const legible = 1.2
 const illegible = 0.6
 
 export function enlarge(drawing: SVGSVGElement, name: string): void {
-  const dialog = document.createElement('dialog')
-  dialog.className = 'enlarged'
-  dialog.setAttribute('aria-label', name)
+  const dialog = element('dialog', { className: 'enlarged', ariaLabel: name })
   const copy = copyOf(drawing)
   const { width, height } = drawing.viewBox.baseVal
   const smallest = Number.parseFloat(copy.style.minWidth) / width || 1
   copy.style.minWidth = ''
-  const view = document.createElement('div')
-  view.className = 'view'
-  view.tabIndex = 0
-  view.append(copy)
+  const view = element('div', { className: 'view', tabIndex: 0 }, copy)
 
   let scale = 1
   /** Zooms around the centre of the view. */
@@ -37,28 +33,22 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
     copy.querySelector('.is-current')?.scrollIntoView({ block: 'center', inline: 'center' })
   }
 
-  const tools = document.createElement('div')
-  tools.className = 'tools'
-  const tool = (text: string, act: () => void, label = text) => {
-    const button = document.createElement('button')
-    button.textContent = text
-    button.setAttribute('aria-label', label)
-    button.addEventListener('click', act)
-    tools.append(button)
-  }
+  const tools = element('div', { className: 'tools' })
+  const tool = (text: string, onclick: () => void, ariaLabel = text) =>
+    tools.append(element('button', { ariaLabel, onclick }, text))
   tool('Fit', fit, 'Fit the diagram')
   tool('−', () => zoom(scale / zoomStep), 'Smaller')
   tool('+', () => zoom(scale * zoomStep), 'Larger')
   if (copy.querySelector('.is-current') !== null) tool('Current state', goToCurrent)
-  tool('Save', () => saveDrawing(copy, name), 'Save as SVG')
+  const file = `${name.trim().replaceAll(/[^\w.-]+/g, '-')}.svg`
+  tool('Save', () => download(file, 'image/svg+xml', standaloneSvg(copy)), 'Save as SVG')
   tool('Print', () => print(), 'Print on A3')
   tool('Close', () => dialog.close())
 
   // While it is open, the printer gets the drawing alone.
-  const paper = document.createElement('style')
-  paper.textContent = `@page { size: A3 ${width > height ? 'landscape' : 'portrait'}; margin: 10mm }`
+  const paper = `@page { size: A3 ${width > height ? 'landscape' : 'portrait'}; margin: 10mm }`
 
-  dialog.append(paper, tools, view)
+  dialog.append(element('style', {}, paper), tools, view)
   dialog.addEventListener('click', ({ target }) => {
     if (target === dialog) dialog.close()
   })
@@ -81,9 +71,8 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
 
 /** A copy with its own ids for the arrowheads. Printing hides the page, and markers in a hidden SVG aren't rendered. */
 function copyOf(drawing: SVGSVGElement): SVGSVGElement {
-  const holder = document.createElement('div')
-  holder.innerHTML = drawing.outerHTML.replaceAll(/(id="|url\(#|url\(&quot;#)(head[\w-]*)/g, '$1$2-larger')
-  return holder.querySelector('svg')!
+  const innerHTML = drawing.outerHTML.replaceAll(/(id="|url\(#|url\(&quot;#)(head[\w-]*)/g, '$1$2-larger')
+  return element('div', { innerHTML }).querySelector('svg')!
 }
 
 /** Gives each drawing of a page a button for it. */
@@ -92,11 +81,8 @@ export function enlargeDrawings(): void {
     const drawing = holder.parentElement!.querySelector('svg')
     if (drawing === null) continue
     const name = holder.querySelector('.name')!.textContent
-    const button = document.createElement('button')
-    button.textContent = 'Larger'
-    button.setAttribute('aria-label', `${name}, larger`)
-    button.addEventListener('click', () => enlarge(drawing, name))
-    holder.append(' ', button)
+    const onclick = () => enlarge(drawing, name)
+    holder.append(' ', element('button', { ariaLabel: `${name}, larger`, onclick }, 'Larger'))
     // A phone shows a full diagram too small to aim at its arrows, so a touch enlarges it.
     drawing.addEventListener(
       'click',

@@ -1,5 +1,6 @@
 /** Filters the checklist by conformance class. The address keeps the choice: `?class=Peer`. */
 import { classes } from '../../base/rules/rule-clauses.js'
+import { element } from './dom.js'
 
 export function filterChecklist(): void {
   const checklist = document.querySelector('.checklist')
@@ -17,9 +18,7 @@ export function filterChecklist(): void {
     history.replaceState(null, '', `?class=${select.value}`)
     filter()
   })
-  const label = document.createElement('label')
-  label.append('Class ', select)
-  checklist.prepend(label, ' ', count)
+  checklist.prepend(element('label', {}, 'Class ', select), ' ', count)
   filter()
 }
 

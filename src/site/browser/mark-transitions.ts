@@ -2,6 +2,7 @@
 import { ruleOfClause } from '../../base/rules/rule-clauses.js'
 import { enlarge } from './enlarge-drawing.js'
 import { loadDrawing } from './open-flows.js'
+import { element, reveal } from './dom.js'
 
 /** The width in pixels up to which the style sheet shows an overview's narrow shape. */
 const maxNarrowWidth = 560
@@ -10,7 +11,9 @@ export function markTransitions(): void {
   const page = document.querySelector('.page')!
   const show = (id: string) => {
     mark(page, id)
-    reveal()
+    const first = document.querySelector('aside tspan.is-marked')
+    const column = first?.closest('aside')
+    if (column && getComputedStyle(column).position === 'sticky') reveal(column, first)
   }
   for (const rule of document.querySelectorAll<HTMLElement>('section.rule')) {
     rule.addEventListener('mouseenter', () => show(rule.id))
@@ -31,27 +34,18 @@ function mark(within: Element, id: string): void {
   }
 }
 
-/** Brings the first marked transition into view within the column, and leaves the text where it is. */
-function reveal(): void {
-  const first = document.querySelector('aside tspan.is-marked')
-  const column = first?.closest('aside')
-  if (!first || !column || getComputedStyle(column).position !== 'sticky') return
-  const [inner, outer] = [first.getBoundingClientRect(), column.getBoundingClientRect()]
-  if (inner.top >= outer.top && inner.bottom <= outer.bottom) return
-  column.scrollBy({ top: inner.top - outer.top - outer.height / 3, behavior: 'smooth' })
-}
-
 /** @param files the simplest picture by id: of the rule, and of each clause that a transition names */
 function offerDrawing(rule: HTMLElement, files: Readonly<Record<string, string>>): void {
   // The style sheet hides this button where the drawings fit beside the text.
-  const button = document.createElement('button')
-  button.className = 'to-drawing'
-  button.textContent = 'Show in the diagram'
-  const open = (id: string) =>
+  const button = element(
+    'button',
+    { className: 'to-drawing', onclick: () => open(rule.id) },
+    'Show in the diagram',
+  )
+  const open = (id: string): void =>
     void openDrawing(files[id]!, id).catch(
       () => (button.textContent = 'The diagram can’t be loaded. Try again'),
     )
-  button.addEventListener('click', () => open(rule.id))
   rule.append(button)
   const linked = location.hash.slice(1)
   if (location.search === '?drawing' && ruleOfClause(linked) === rule.id)

@@ -2,6 +2,7 @@
 import { addFootnotes } from '../../diagram/footnotes.js'
 import { inlineDiagram } from '../inline-diagram.js'
 import { enlarge } from './enlarge-drawing.js'
+import { element, fetchOpened, fetchText } from './dom.js'
 
 export function openFlows(): void {
   document.addEventListener('click', (event) => {
@@ -20,22 +21,15 @@ export function openFlows(): void {
   })
 }
 
-export const loadDrawing = async (address: string): Promise<SVGSVGElement> => parse(await textOf(address))
+export const loadDrawing = async (address: string): Promise<SVGSVGElement> => parse(await fetchText(address))
 
 async function drawFlow(file: string): Promise<SVGSVGElement> {
   const { scenarioFlow } = await import('./scenario-flow.js')
-  return parse(scenarioFlow(await textOf(`opened/${file}`), file))
-}
-
-async function textOf(address: string): Promise<string> {
-  const answer = await fetch(address)
-  if (!answer.ok) throw new Error(`there is no ${address} here`)
-  return answer.text()
+  return parse(scenarioFlow(await fetchOpened(file), file))
 }
 
 async function parse(svg: string): Promise<SVGSVGElement> {
   const { marks } = await import('./step-marks.js')
-  const holder = document.createElement('div')
-  holder.innerHTML = inlineDiagram(addFootnotes(svg, marks), 'flow')
-  return holder.querySelector('svg')!
+  const innerHTML = inlineDiagram(addFootnotes(svg, marks), 'flow')
+  return element('div', { innerHTML }).querySelector('svg')!
 }

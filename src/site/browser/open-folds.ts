@@ -1,4 +1,4 @@
-/** Opens folded content when a link leads into it, and a chapter's machines when they fit beside its text. */
+/** Opens folded content when a link leads into it, when the reader returns to it, and a chapter's machines when they fit beside its text. */
 
 export function openFolds(): void {
   openMachinesBeside()
@@ -8,6 +8,19 @@ export function openFolds(): void {
     if (target instanceof Element && target.closest('a')?.href === location.href) openTarget()
   })
   openTarget()
+  restoreFolds()
+}
+
+/** A browser that loads a page again restores its scroll position, which is right only with the same folds. */
+function restoreFolds(): void {
+  const folds = [...document.querySelectorAll('details')]
+  const key = `folds of ${location.pathname}`
+  addEventListener('pagehide', () =>
+    sessionStorage.setItem(key, folds.map(({ open }) => Number(open)).join('')),
+  )
+  const [{ type }] = performance.getEntriesByType('navigation') as [PerformanceNavigationTiming]
+  if (type !== 'navigate')
+    for (const [at, fold] of folds.entries()) fold.open ||= sessionStorage.getItem(key)?.[at] === '1'
 }
 
 function openTarget(): void {

@@ -7,6 +7,7 @@ import { markTransitions } from './mark-transitions.js'
 import { openFlows } from './open-flows.js'
 import { openFolds } from './open-folds.js'
 import { search } from './search.js'
+import { element } from './dom.js'
 
 openFolds()
 markTransitions()
@@ -47,29 +48,20 @@ function openPlaces(): void {
     const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>('a.place') : null
     if (link === null || event.ctrlKey || event.metaKey || event.shiftKey) return
     event.preventDefault()
-    void toggle(link)
+    // The second click of a double click would come before the lines have loaded.
+    if (event.detail < 2) void toggle(link)
   })
 }
 
 async function toggle(link: HTMLAnchorElement): Promise<void> {
   const next = link.nextElementSibling
-  if (next?.classList.contains('opened')) {
-    next.remove()
-    return
-  }
+  if (next?.classList.contains('opened')) return next.remove()
   const { path, line } = placeOf(link.hash)
   const lines = await sourceLines(path, line, 6)
-  if (lines === null) {
-    location.href = link.href
-    return
-  }
-  const box = document.createElement('div')
-  box.className = 'opened'
-  const whole = document.createElement('a')
-  whole.href = link.href
-  whole.textContent = 'the entire file'
-  box.append(lines, whole)
-  link.after(box)
+  if (lines === null) return location.assign(link.href)
+  link.after(
+    element('div', { className: 'opened' }, lines, element('a', { href: link.href }, 'the entire file')),
+  )
 }
 
 /** The page of sources: the file that the address names, at its line. */
@@ -92,9 +84,7 @@ function showSource(): void {
   void show()
 }
 
-// Lines of a file of the repository, as elements, with the named one marked.
-
-/** @returns null where the site doesn't have the file */
+/** Lines of a file, with the named one marked; null if the site doesn't have the file. */
 async function sourceLines(
   path: string,
   line: number | undefined,
@@ -102,20 +92,12 @@ async function sourceLines(
 ): Promise<HTMLElement | null> {
   const response = await fetch(`source/${path}.txt`)
   if (!response.ok) return null
-  const list = document.createElement('ol')
-  list.className = 'lines'
-  const lines = (await response.text()).split('\n')
   const from = Math.max(0, (line ?? 1) - 1 - around)
-  list.start = from + 1
-  for (const [at, text] of lines.slice(from, (line ?? 1) + around).entries()) {
-    const item = document.createElement('li')
-    const code = document.createElement('code')
-    code.textContent = text === '' ? ' ' : text
-    item.append(code)
-    if (from + at + 1 === line) item.className = 'is-meant'
-    list.append(item)
-  }
-  return list
+  const lines = (await response.text()).split('\n').slice(from, (line ?? 1) + around)
+  const items = lines.map((text, at) =>
+    element('li', { className: from + at + 1 === line ? 'is-meant' : '' }, element('code', {}, text || ' ')),
+  )
+  return element('ol', { className: 'lines', start: from + 1 }, ...items)
 }
 
 /** `src/core/session/session-ids.ts:33`. */

@@ -1,4 +1,4 @@
-/** Saves a drawing of the page as an SVG file that looks the same elsewhere. */
+/** Turns a drawing of the page into an SVG file that looks the same elsewhere. */
 
 /** The CSS properties that come from the site's style sheet, and must be inlined. */
 const looks = [
@@ -12,16 +12,8 @@ const looks = [
   'font-style',
 ] as const
 
-export function saveDrawing(drawing: SVGSVGElement, name: string): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([standalone(drawing)], { type: 'image/svg+xml' }))
-  link.download = `${name.trim().replaceAll(/[^\w.-]+/g, '-')}.svg`
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000)
-}
-
 /** Serializes the SVG with the light theme's styles inlined. Its copy is attached briefly, so that styles can be computed. */
-function standalone(drawing: SVGSVGElement): string {
+export function standaloneSvg(drawing: SVGSVGElement): string {
   const copy = drawing.cloneNode(true) as SVGSVGElement
   copy.style.colorScheme = 'light'
   drawing.after(copy)
@@ -38,7 +30,8 @@ function standalone(drawing: SVGSVGElement): string {
         element.setAttribute(look, read[at]![which]!)
     }),
   )
-  const { width, height } = drawing.viewBox.baseVal
+  const { x, y, width, height } = drawing.viewBox.baseVal
+  copy.insertAdjacentHTML('afterbegin', `<rect x="${x}" y="${y}" width="100%" height="100%" fill="#fff"/>`)
   copy.removeAttribute('style')
   copy.setAttribute('width', String(width))
   copy.setAttribute('height', String(height))

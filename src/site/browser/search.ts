@@ -2,6 +2,7 @@
 import { excerpt } from '../search/excerpt.js'
 import type { SearchRow } from '../search/search-rows.js'
 import type { Hit, Search } from '../search/site-search.js'
+import { element } from './dom.js'
 
 async function loadSearch(): Promise<Search> {
   const [{ createSearch }, answer] = await Promise.all([
@@ -41,7 +42,10 @@ export function search(): void {
   input.form?.addEventListener('keydown', (event) => {
     const links = [...found.querySelectorAll('a')]
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-    if (event.key === 'Escape') close()
+    if (event.key === 'Escape') {
+      close()
+      input.focus()
+    }
     if (step === undefined || links.length === 0) return
     event.preventDefault()
     const at = links.indexOf(document.activeElement as HTMLAnchorElement) + step
@@ -60,31 +64,13 @@ export function search(): void {
 }
 
 function linkTo({ row: { to, name, about, text, mark }, terms }: Hit): HTMLAnchorElement {
-  const link = document.createElement('a')
-  link.href = to
-  link.setAttribute('role', 'option')
-  const passage = excerpt(text, terms).map((chunk, at) => (at % 2 === 0 ? chunk : element('mark', chunk)))
+  const passage = excerpt(text, terms).map((chunk, at) => (at % 2 === 0 ? chunk : element('mark', {}, chunk)))
   // A table's first cell can list dozens of keys.
   const title = name.replace(/^(.{90}\S*) .*/, '$1 …')
-  link.append(
-    element('b', title),
-    ' ',
-    element('small', mark === undefined ? about : `${about} · ${mark}`),
-    element('div', ...passage),
-  )
-  return link
+  const small = element('small', {}, mark === undefined ? about : `${about} · ${mark}`)
+  const content = [element('b', {}, title), ' ', small, element('div', {}, ...passage)]
+  return element('a', { href: to, role: 'option' }, ...content)
 }
 
 /** A list box can only contain options. */
-function noteWith(text: string): HTMLElement {
-  const note = element('p', text)
-  note.setAttribute('role', 'option')
-  note.setAttribute('aria-disabled', 'true')
-  return note
-}
-
-function element(tag: string, ...content: readonly (string | Node)[]): HTMLElement {
-  const created = document.createElement(tag)
-  created.append(...content)
-  return created
-}
+const noteWith = (text: string) => element('p', { role: 'option', ariaDisabled: 'true' }, text)

@@ -33,6 +33,7 @@ export function choicesAmong(fullDiagram: RunnableDiagram, moves: readonly Move[
 
 /** The arrows whose click offers a move: none if `outcome` overrides their label, and only the first for `isDetour`. */
 export function arrowsOffering({ offer, taken, outcome }: Move): Move['taken'] {
+  if (typeof offer.afterEnd === 'object') return offer.afterEnd
   if (outcome !== undefined) return []
   return offer.isDetour === true ? taken.slice(0, 1) : taken
 }

@@ -8,7 +8,15 @@ import {
 } from 'xstate'
 import { allTransitions, chartOf } from '../../diagram/chart.js'
 import { stateId, transitionId } from '../../diagram/full/diagram-marks.js'
-import type { Arrow, Move, Offer, RunnableDiagram, RunState, Situation } from './runnable.js'
+import {
+  type Arrow,
+  firstSnapshot,
+  type Move,
+  type Offer,
+  type RunnableDiagram,
+  type RunState,
+  type Situation,
+} from './runnable.js'
 
 export type { Arrow, Move } from './runnable.js'
 
@@ -61,7 +69,8 @@ function tryOffer(
   const { earlier, event, to = 0, world = before.world, rule, outcome } = offer
   if (typeof offer.obstacle === 'string') return undefined
   let snapshot = before.snapshots[to]!
-  if (snapshot.status !== 'active' && offer.outlastsMachine !== true) return undefined
+  if (snapshot.status !== 'active' && offer.afterEnd === undefined) return undefined
+  if (offer.afterEnd === 'restart') snapshot = firstSnapshot(fullDiagram.machines[to]!)
   const taken: Arrow[] = []
   const notes = [...(offer.notes ?? [])]
   for (const each of earlier === undefined ? [event] : [earlier, event]) {

@@ -8,7 +8,7 @@ export interface Run {
   readonly situation: string
   readonly start: RunState
   readonly path: readonly Move[]
-  /** What was wrong with its address. */
+  /** What was wrong with its address, or why it has started again. */
   readonly remark?: string
 }
 

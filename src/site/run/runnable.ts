@@ -44,8 +44,8 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly obstacle?: string | false
   /** Allows the event even if the machine takes no transition, and names the rule to show then. */
   readonly worldRule?: string
-  /** Allows a step with a `worldRule` after the machine has ended. */
-  readonly outlastsMachine?: boolean
+  /** Allows the step after the machine has ended: a new machine gets the event, or a click on these arrows offers it. */
+  readonly afterEnd?: 'restart' | readonly Arrow[]
   /** Whether it delivers the oldest packet in transit to the machine. */
   readonly isPacket?: boolean
 }

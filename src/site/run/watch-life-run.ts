@@ -7,6 +7,7 @@ import {
   type WatchLifeEvent,
   watchLifeMachine,
 } from '../../../spec/watcher/watch-life-machine.js'
+import { arrowsIn } from './moves.js'
 import {
   type Explanation,
   goal,
@@ -39,13 +40,15 @@ const [noChange, createdAndDeleted] = ['nothing has changed', '/app was created 
 const reconnectAfter = (meanwhile: string): string => `reconnect; meanwhile ${meanwhile}`
 const afterChange = reconnectAfter('/app has changed')
 
-function reads(tree: WatchedTree): readonly LifeOffer[] {
+/** @param isUsedUp a client that was notified can read the znode as it is now, which begins the life of a new watch */
+function reads(tree: WatchedTree, isUsedUp: boolean): readonly LifeOffer[] {
   const read = (op: 'exists' | 'getData' | 'getChildren', exists: boolean, rule: string): LifeOffer => ({
     event: { type: 'READ', op, err: exists ? ErrorCode.Ok : ErrorCode.NoNode },
     text: `${exists === tree.exists ? '' : `${exists ? 'create' : 'delete'} /app, then `}${op} /app with a watch`,
     choice: `${exists ? '' : 'delete /app, then '}${op} /app with a watch`,
     world: { ...newApp, exists },
     rule,
+    ...(isUsedUp && tree.isReadable && exists === tree.exists && { afterEnd: 'restart', world: tree }),
   })
   return [
     read('getData', true, 'WATCHER-22'),
@@ -91,7 +94,12 @@ const laterChanges = (tree: WatchedTree): readonly LifeOffer[] =>
     .filter(({ world }) => world!.isReadable === tree.isReadable)
     .map((offer) => ({
       ...offer,
-      outlastsMachine: true,
+      afterEnd: arrowsIn(watchLifeMachine).filter(
+        ({ guard }) =>
+          offer.event.type === 'CHANGE' &&
+          offer.event.at === 'here' &&
+          guard?.toLowerCase() === `fires${offer.event.change.toLowerCase()}`,
+      ),
       rule: 'WATCHER-36',
       outcome: 'No notification: the watch is used up. The client has to read again to set a new one.',
     }))
@@ -207,7 +215,7 @@ export const watchLifeRun: RunnableDiagram<WatchedTree> = {
     missedChildren: 'the watch is a child watch, and the children have changed',
   },
   offers: ({ snapshots: [snapshot], world }): readonly LifeOffer[] => [
-    ...reads(world),
+    ...reads(world, snapshot!.matches('usedUp')),
     ...addWatches,
     ...(snapshot!.can({ type: 'CONNECTION_LOST' }) ? changes(world) : []),
     ...(snapshot!.matches('usedUp') ? laterChanges(world) : []),
@@ -229,7 +237,7 @@ export const watchLifeRun: RunnableDiagram<WatchedTree> = {
   },
   effect: describeNotification,
   explain(move) {
-    if (move.offer.outlastsMachine === true) return {}
+    if (move.offer.afterEnd !== undefined) return {}
     const { type } = move.offer.event
     if (type === 'CHANGE') return explainChange(move)
     return type === 'RECONNECTED' ? explainReconnection(move) : {}

@@ -1,5 +1,6 @@
-/** Turns a reader's words into the terms of the pages: completes and corrects them, and adds the glossary's synonyms. */
-import type { SearchRow } from './search-rows.js'
+/** Turns a reader's words into the terms of the pages: completes and corrects them, and adds synonyms. */
+import { synonymLists } from '../../base/rules/synonyms.js'
+import { closest } from '../../base/text/nearest-name.js'
 import { innerWords, significantWords, termOf } from './words.js'
 
 /** The terms of a word or phrase of the query, followed by those of each synonym. */
@@ -22,12 +23,9 @@ interface Synonym {
 /** The rest of a long paste would only cost time. */
 const maxWords = 40
 
-export function createQueryParser(
-  vocabulary: Vocabulary,
-  synonymRows: readonly SearchRow[],
-): (typed: string) => Query {
-  const synonyms = synonymRows
-    .flatMap(({ name, text }) => parseList(text).map((typed) => ({ typed, usual: parseList(name) })))
+export function createQueryParser(vocabulary: Vocabulary): (typed: string) => Query {
+  const synonyms = synonymLists
+    .flatMap(([here, others]) => parseList(others).map((typed) => ({ typed, usual: parseList(here) })))
     .sort((a, b) => b.typed.length - a.typed.length)
   const known = new Set([
     ...[...vocabulary.values()].flatMap(({ terms }) => terms),
@@ -45,14 +43,21 @@ export function createQueryParser(
     if (completed !== undefined) return [completed]
     return innerWords(word).length > 1 ? innerWords(word) : [word]
   }
-  /** A number or a short word with a typo is another one. */
-  const correct = (word: string): string | undefined =>
-    /\d/.test(word) || word.length < 5
-      ? undefined
-      : byFrequency.find((each) => isTypo(word.toLowerCase(), each))
+  /** A number or a short word with a typo is another one, so an id is only compared with those of the same number. */
+  const correct = (word: string): string | undefined => {
+    const [, letters = '', number] = /^(\D*)(.*)$/.exec(word.toLowerCase())!
+    const alike = byFrequency.filter((each) => each[0] === letters[0] && each.replace(/^\D*/, '') === number)
+    const sameStart = alike.filter((each) => letters.length > 6 && each.startsWith(letters.slice(0, 4)))
+    return letters.length < 4 ? undefined : (closest(word, alike, 1) ?? closest(word, sameStart, 3))
+  }
+  /** `election 47` is an id. */
+  const joinIds = (typed: string): string =>
+    typed.replaceAll(/([a-z]+)[ _]?(\d+[a-z]?)\b/gi, (text, page, number) =>
+      known.has(termOf(`${page}-${number}`)) ? `${page}-${number}` : text,
+    )
 
   return (typed) => {
-    const asked = significantWords(typed)
+    const asked = significantWords(joinIds(typed))
       .slice(0, maxWords)
       .flatMap((word, at, all) => resolve(word, at === all.length - 1))
     const unknown = new Map(
@@ -82,13 +87,4 @@ function findTopics(terms: readonly string[], synonyms: readonly Synonym[]): rea
   const length = matching[0]?.typed.length ?? 1
   const others = matching.filter(({ typed }) => typed.length === length).flatMap(({ usual }) => usual)
   return [[terms.slice(0, length), ...others], ...findTopics(terms.slice(length), synonyms)]
-}
-
-/** Whether one letter after the first is wrong, added, missing, or swapped with the next. */
-function isTypo(typed: string, word: string): boolean {
-  let at = 0
-  while (at < typed.length && typed[at] === word[at]) at++
-  const [a, b] = [typed.slice(at), word.slice(at)]
-  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2)
-  return at > 0 && (a.slice(1) === b.slice(1) || a.slice(1) === b || a === b.slice(1) || swapped === b)
 }

@@ -1,16 +1,11 @@
-/** Splits the rendered pages into the documents ("rows") of the site's full-text index, such as sections, rules and table rows. */
+/** Splits the rendered pages into the documents ("rows") of the search index, such as sections and rules. */
 import { chapters } from '../animation/chapters/index.js'
 import { programLinks, type SitePage, sitePages } from '../site-pages.js'
 
 export interface SearchRow {
-  /**
-   * A `page` is the text before the first section, a `term` a row of the glossary, a `name` an error or an operation.
-   * A `question` is a row of a table of answers, and a `message` is from Apache's log. `synonyms` only widen queries.
-   */
+  /** A `page` is the text before the first section, a `term` a row of the glossary, a `name` an error or an operation, a `message` a log line. */
   readonly kind:
     | 'term'
-    | 'synonyms'
-    | 'question'
     | 'message'
     | 'list'
     | 'name'
@@ -50,9 +45,9 @@ export function searchRows(site: ReadonlyMap<string, string>): readonly SearchRo
   ]
 }
 
-/** Navigation, tooltips, the heads of tables, the labels and files below a rule, and the checklist, which repeats the rules. */
+/** Navigation, tooltips, the heads of tables, the labels and files below a rule, the checklist, which repeats the rules, and its counts. */
 const aroundContent =
-  /<(nav|noscript|title|thead)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>|<p class="levels">.*?<\/p>|<article class="checklist"[^]*?<\/article>/g
+  /<(nav|noscript|title|thead)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>|<p class="levels">.*?<\/p>|<article class="checklist"[^]*?<\/article>|<h2 id="exceptions">Exceptions[^]*<h2 id="all-rules">[^]*<\/table>/g
 const drawing =
   /<span class="drawn" id="([^"]+)"[^]*?<span class="name">(.*?)<\/span>[^]*?(<svg [^]*?<\/svg>)/g
 const tableRow = /<tr id="([^"]+)">([^]*?)<\/tr>/g
@@ -61,13 +56,11 @@ const rule = /<section class="rule" id="([^"]+)"><a .*?<\/a>([^]*?)<\/section>/g
 const clause = /<div class="clause" id="([^"]+)">([^]*?)(?<!<\/table>)<\/div>/g
 
 /** Sections that mention many topics, and explain none. */
-const lists = ['Scenarios to watch', 'Further reading', 'Reading order', 'Synonyms']
+const lists = ['Scenarios to watch', 'Reading order']
 
-function rowKind(page: string, heading: string, isNumbered: boolean): SearchRow['kind'] {
+function rowKind(heading: string, isNumbered: boolean): SearchRow['kind'] {
   if (heading === 'Glossary') return 'term'
   if (/^In Apache.s source$/.test(heading)) return 'list'
-  if (heading === 'Synonyms') return 'synonyms'
-  if (page === 'if-you-run-zookeeper.html') return 'question'
   return isNumbered && ['Errors', 'Operations'].includes(heading) ? 'name' : 'table'
 }
 
@@ -112,7 +105,7 @@ function pageRows(
         // A number, such as an error's, follows the name beside it.
         const named = cells.splice(0, /^-?\d+$/.test(visibleText(cells[0] ?? '')) ? 2 : 1)
         return take(
-          rowKind(page, heading, named.length > 1),
+          rowKind(heading, named.length > 1),
           id,
           named.map(visibleText).toReversed().join(', '),
           about,
@@ -153,7 +146,7 @@ const entities: Readonly<Record<string, string>> = {
   nbsp: ' ',
 }
 
-const visibleText = (html: string): string =>
+export const visibleText = (html: string): string =>
   html
     .replaceAll(/<\/?(?:a|b|code|em|strong)\b[^>]*>/g, '')
     .replaceAll(/<[^>]*>/g, ' ')

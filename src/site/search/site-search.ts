@@ -17,9 +17,7 @@ export type Search = (typed: string) => { readonly hits: readonly Hit[]; readonl
 
 const kindWeights: Readonly<Record<SearchRow['kind'], number>> = {
   term: 1.2,
-  synonyms: 0,
   list: 0.4,
-  question: 1.6,
   message: 1.2,
   page: 1.4,
   section: 1.2,
@@ -60,8 +58,7 @@ const maxCandidates = 200
 const samePageWeight = 0.85
 
 /** Indexes the rows in small portions, so the reader can type meanwhile. */
-export async function createSearch(allRows: readonly SearchRow[]): Promise<Search> {
-  const rows = allRows.filter(({ kind }) => kind !== 'synonyms')
+export async function createSearch(rows: readonly SearchRow[]): Promise<Search> {
   const vocabulary = new Map<string, { readonly terms: string[]; count: number }>()
   const index = new MiniSearch({
     fields: ['name', 'about', 'lead', 'text'],
@@ -85,10 +82,7 @@ export async function createSearch(allRows: readonly SearchRow[]): Promise<Searc
     rows.map((row, id) => ({ ...row, id, lead: leadOf(row) })),
     { chunkSize: 250 },
   )
-  const parseQuery = createQueryParser(
-    vocabulary,
-    allRows.filter(({ kind }) => kind === 'synonyms'),
-  )
+  const parseQuery = createQueryParser(vocabulary)
 
   return (typed) => {
     const messages = findMessages(typed).flatMap((heading) =>
@@ -129,10 +123,12 @@ function rank(index: MiniSearch, rows: readonly SearchRow[], topics: readonly To
       })
     }
   }
+  const wantsDiagram = topics.length > 1 && topics.some(([typed]) => typed?.join() === 'diagram')
   const scored = [...found]
     .map(([id, { sum, covered, terms }]) => {
       const row = rows[id]!
-      return { row, terms, score: sum * covered * kindWeights[row.kind] * groupWeights[row.group] }
+      const weight = wantsDiagram && row.kind === 'poster' ? 5 : kindWeights[row.kind]
+      return { row, terms, score: sum * covered * weight * groupWeights[row.group] }
     })
     .sort(byScore)
     .slice(0, maxCandidates)

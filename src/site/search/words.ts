@@ -16,7 +16,7 @@ export function innerWords(word: string): readonly string[] {
   return parts.length > 1 && !word.startsWith('ZooKeeper') ? parts : (word.match(/(?<=-)\d{3,}$/) ?? [])
 }
 
-/** Forms of a word that the stemmer doesn't know. Synonyms are in the glossary. */
+/** Forms of a word that the stemmer doesn't know. */
 const irregular = new Map(
   Object.entries({
     watcher: 'watch',

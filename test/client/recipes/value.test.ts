@@ -3,7 +3,7 @@ import test from 'ava'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 
-test('VALUE-10 to VALUE-13, VALUE-20 to VALUE-22: a loop shows no older value again, and ends at the newest', async (t) => {
+test('VALUE-20, VALUE-22: a loop shows no older value again, and ends at the newest', async (t) => {
   await using server = await startServer()
   const [writer, reader] = await Promise.all([1, 2].map(() => connect(server.address)))
   await writer!.create('/config', '0')

@@ -70,7 +70,7 @@ test('BROADCAST-22, BROADCAST-30, BROADCAST-39: an epoch is sent once it is writ
   ])
 })
 
-test('BROADCAST-51 to BROADCAST-54: a write is logged and proposed, and committed once a quorum has it on disk', (t) => {
+test('BROADCAST-51, BROADCAST-52, BROADCAST-53, BROADCAST-54: a write is logged and proposed, and committed once a quorum has it on disk', (t) => {
   const leader = established()
   t.deepEqual(doneBy(leader.step(propose(first))), [
     { type: 'APPEND', transaction: first },

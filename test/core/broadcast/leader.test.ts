@@ -163,7 +163,7 @@ test('BROADCAST-61: a closed connection takes its acknowledgements with it', (t)
   t.is(rig.commits.length, 2)
 })
 
-test('BROADCAST-59: a sync is answered once all earlier proposals are committed, or at once', (t) => {
+test('BROADCAST-59, ANSWERS-22: a sync is answered once all earlier proposals are committed, or at once', (t) => {
   const rig = established()
   const sync = (cxid: number) => ({ type: 'SYNC', sessionId: 1n, cxid, body: Buffer.alloc(0) }) as const
   const own: string[] = []

@@ -243,3 +243,16 @@ test('BROADCAST-42: a learner ignores what its snapshot has, and continues behin
     [1, 2, 3].map((counter) => makeNumber(1, counter)),
   )
 })
+
+test('BROADCAST-102, BROADCAST-103: a learner stores the configuration of NEWLEADER before its ACK, and activates it at UPTODATE', (t) => {
+  const rig = synchronizing()
+  const note = (what: string) => (text: string) => void rig.sent.push(`${what} ${text}`)
+  Object.assign(rig, { configured: note('stored'), activated: note('activated') })
+  const order = () => rig.sent.filter((line) => /^(stored|activated|ACK) /.test(line))
+  rig.learner.received({ type: 'DIFF', zxid: 0n })
+  rig.learner.received({ type: 'NEWLEADER', epoch: 3, config: 'version=3' })
+  rig.write()
+  t.deepEqual(order(), ['stored version=3', `ACK ${makeZxid(3)}`])
+  rig.learner.received({ type: 'UPTODATE', zxid: -1n })
+  t.true(order().includes('activated version=3'))
+})

@@ -47,7 +47,7 @@ const peers = fc
 /** How many of a history the committed log has lost. */
 const lost = fc.integer({ min: 0, max: 6 })
 
-test('BROADCAST-31 to BROADCAST-35: the choice is the spec’s', (t) => {
+test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-35: the choice is the spec’s', (t) => {
   fc.assert(
     fc.property(
       histories,

@@ -274,3 +274,15 @@ test('TREE-91: a znode falls under the longest path with a quota, and the root h
   run(tree, [create('/zookeeper/quota/a/b/zookeeper_limits')])
   t.is(tree.quotaPathFor('/a/b/c'), '/a/b')
 })
+
+test('TREE-44: a count of creations that would wrap stays the same, and so does the pzxid', (t) => {
+  const tree = new DataTree(options)
+  for (const [zxid, parentCVersion] of [
+    [1n, 2 ** 31 - 1],
+    [2n, -(2 ** 31)],
+  ] as const) {
+    const txn = { op: 'create', path: `/${zxid}`, data: null, acl, ephemeral: false, parentCVersion } as const
+    tree.apply({ header: { clientId: 1n, cxid: 1, zxid, time: 0, type: OpCode.create }, txn }, ignore)
+  }
+  t.like(tree.get('/'), { creations: 2 ** 31 - 1, pzxid: 1n })
+})

@@ -4,6 +4,7 @@ import test from 'ava'
 import { type IdentitiesEvent, identitiesMachine } from '../../../spec/acl/identities-machine.js'
 import { ErrorCode, type Id } from '../../../spec/vocabulary/index.js'
 import { Bench } from '../../support/bench.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { follow } from '../support/followed-machine.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
 import { proof, withTls } from './samples.js'
@@ -32,7 +33,7 @@ const stateWith = (identities: readonly Id[]): string =>
       ? 'proved'
       : 'addressOnly'
 
-test('ACL-12, ACL-30 to ACL-35: the server has the identities and the state of the machine, on every transition', (t) => {
+test('the server has the identities and the state of the machine, on every transition', (t) => {
   const coverage = new TransitionCoverage()
   const bench = new Bench({ ...withTls.config, maxClientCnxns: 0 })
   const sequences = events.flatMap((a) => events.flatMap((b) => events.map((c) => [a, b, c])))
@@ -56,4 +57,5 @@ test('ACL-12, ACL-30 to ACL-35: the server has the identities and the state of t
     }
   }
   t.deepEqual(coverage.missed(identitiesMachine), [])
+  assertTaken(t, coverage.rules(identitiesMachine), 'ACL-12 ACL-30 ACL-31 ACL-32 ACL-33 ACL-34 ACL-35')
 })

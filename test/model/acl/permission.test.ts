@@ -56,7 +56,7 @@ function treeWith(parent: readonly Acl[], znode: readonly Acl[]) {
     .set(path, { ...tree.get(path)!, acl: znode })
 }
 
-test('ACL-20 to ACL-23, ACL-50: the machine ends in NoAuth exactly where the tree answers it, on every transition', (t) => {
+test('ACL-50: the machine ends in NoAuth exactly where the tree answers it, on every transition', (t) => {
   const coverage = new TransitionCoverage()
   const results: Readonly<Record<string, number>> = { permitted: ErrorCode.Ok, NoAuth: ErrorCode.NoAuth }
   for (const [parent, znode] of acls.flatMap((first) => acls.map((second) => [first, second] as const))) {

@@ -6,7 +6,7 @@ import {
 } from '../../../spec/broadcast/learner-handler-machine.js'
 import { learnerHandlerMachine } from '../../../src/core/broadcast/learner-handler-machine.js'
 import { compilePure } from '../../../src/core/machine/compile-pure.js'
-import { rulesOf, type Transition } from '../../../src/core/machine/structure.js'
+import { type Transition } from '../../../src/core/machine/structure.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
 
 const handler = compilePure(specHandler)
@@ -26,12 +26,5 @@ export class BroadcastCoverage extends TransitionCoverage {
     if (source.machine !== learnerHandlerMachine || eventType === 'INFO') return
     const step = handler.step(source.key, {}, { type: eventType } as LearnerHandlerEvent)
     assert.equal(target?.[0]?.key, step?.value, `a learner's stage after ${eventType} in ${source.key}`)
-  }
-
-  /** @returns the rules among `numbers` that no taken transition of a machine carries */
-  missedRules(machine: unknown, numbers: readonly number[]): readonly string[] {
-    const own = [...this.seen].filter(({ source }) => source.machine === machine)
-    const carried = new Set(own.flatMap(({ meta }) => rulesOf(meta)))
-    return numbers.map((number) => `BROADCAST-${number}`).filter((rule) => !carried.has(rule))
   }
 }

@@ -6,6 +6,7 @@ import { enterBarrier } from '../../../src/client/recipes/barrier.js'
 import type { Held } from '../../../src/client/recipes/held.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function barrierProgram(client: AskingClient): Program<BarrierContext> {
@@ -32,11 +33,12 @@ function barrierProgram(client: AskingClient): Program<BarrierContext> {
   }
 }
 
-test('BARRIER-10 to BARRIER-34: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('BARRIER-30, BARRIER-31, BARRIER-33, BARRIER-34: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const walks = { seeds: 150, steps: 80, clients: 3, calls: 5 }
   const rules = await besideSpec(t, barrierRecipe, walks, barrierProgram)
-  t.deepEqual(
+  assertTaken(
+    t,
     rules,
-    [10, 11, 12, 14, 15, 20, 21, 22].map((rule) => `BARRIER-${rule}`),
+    'BARRIER-10 BARRIER-11 BARRIER-12 BARRIER-14 BARRIER-15 BARRIER-20 BARRIER-21 BARRIER-22',
   )
 })

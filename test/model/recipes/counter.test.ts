@@ -4,9 +4,10 @@ import { counterRecipe } from '../../../spec/recipes/counter/counter-recipe.js'
 import { Counter } from '../../../src/client/recipes/counter.js'
 import { Marks } from '../../../src/client/recipes/marks.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec } from './beside-spec.js'
 
-test('COUNTER-10 to COUNTER-22: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('COUNTER-20, COUNTER-22: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const walks = { seeds: 300, steps: 60, clients: 2, calls: 5 }
   const rules = await besideSpec(t, counterRecipe, walks, (client) => {
     const recipes = client as unknown as RecipeClient
@@ -26,8 +27,5 @@ test('COUNTER-10 to COUNTER-22: the code asks for what the machine’s state say
       },
     }
   })
-  t.deepEqual(
-    rules,
-    [10, 11, 12, 13, 14].map((rule) => `COUNTER-${rule}`),
-  )
+  assertTaken(t, rules, 'COUNTER-10 COUNTER-11 COUNTER-12 COUNTER-13 COUNTER-14')
 })

@@ -6,6 +6,7 @@ import { numberOf } from '../../../spec/recipes/request.js'
 import { acquireLock, type Lock, tryLock } from '../../../src/client/recipes/lock.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function lockProgram(client: AskingClient): Program<LockContext> {
@@ -40,10 +41,11 @@ function lockProgram(client: AskingClient): Program<LockContext> {
   }
 }
 
-test('LOCK-10 to LOCK-47: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('LOCK-40, LOCK-41, LOCK-42, LOCK-43, LOCK-45, LOCK-46, LOCK-47: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const rules = await besideSpec(t, lockRecipe, { seeds: 150, steps: 60, clients: 3 }, lockProgram)
-  t.deepEqual(
+  assertTaken(
+    t,
     rules,
-    [10, 11, 12, 13, 14, 16, 21, 25, 30, 31, 32].map((rule) => `LOCK-${rule}`),
+    'LOCK-10 LOCK-11 LOCK-12 LOCK-13 LOCK-14 LOCK-16 LOCK-21 LOCK-25 LOCK-30 LOCK-31 LOCK-32',
   )
 })

@@ -3,9 +3,10 @@ import test from 'ava'
 import { membershipRecipe } from '../../../spec/recipes/membership/membership-recipe.js'
 import { Member } from '../../../src/client/recipes/member.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec } from './beside-spec.js'
 
-test('MEMBERSHIP-10 to MEMBERSHIP-35: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('MEMBERSHIP-30, MEMBERSHIP-31, MEMBERSHIP-32, MEMBERSHIP-34, MEMBERSHIP-35: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const rules = await besideSpec(t, membershipRecipe, { seeds: 300, steps: 40, clients: 2 }, (client) => {
     let member: Member | undefined
     const left = new Set<Member>()
@@ -25,8 +26,9 @@ test('MEMBERSHIP-10 to MEMBERSHIP-35: the code asks for what the machine’s sta
       compare: (of, _, about) => void of.deepEqual(failures, [], about),
     }
   })
-  t.deepEqual(
+  assertTaken(
+    t,
     rules,
-    [10, 11, 12, 13, 14, 15, 20, 21].map((rule) => `MEMBERSHIP-${rule}`),
+    'MEMBERSHIP-10 MEMBERSHIP-11 MEMBERSHIP-12 MEMBERSHIP-13 MEMBERSHIP-14 MEMBERSHIP-15 MEMBERSHIP-20 MEMBERSHIP-21',
   )
 })

@@ -6,6 +6,7 @@ import { type Item, Queue } from '../../../src/client/recipes/queue.js'
 import { SharedFolders } from '../../../src/client/recipes/shared-folders.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function queueProgram(client: AskingClient): Program<QueueContext> {
@@ -44,11 +45,8 @@ function queueProgram(client: AskingClient): Program<QueueContext> {
   }
 }
 
-test('QUEUE-10 to QUEUE-31: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('QUEUE-30, QUEUE-31: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const walks = { seeds: 200, steps: 80, clients: 3, calls: 8 }
   const rules = await besideSpec(t, queueRecipe, walks, queueProgram)
-  t.deepEqual(
-    rules,
-    [10, 11, 12, 20, 21, 22, 23, 24].map((rule) => `QUEUE-${rule}`),
-  )
+  assertTaken(t, rules, 'QUEUE-10 QUEUE-11 QUEUE-12 QUEUE-20 QUEUE-21 QUEUE-22 QUEUE-23 QUEUE-24')
 })

@@ -6,6 +6,7 @@ import type { Held } from '../../../src/client/recipes/held.js'
 import { waitForLease } from '../../../src/client/recipes/semaphore.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function leaseProgram(client: AskingClient): Program<SemaphoreContext> {
@@ -35,10 +36,11 @@ function leaseProgram(client: AskingClient): Program<SemaphoreContext> {
   }
 }
 
-test('SEMAPHORE-10 to SEMAPHORE-33: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('SEMAPHORE-30, SEMAPHORE-31, SEMAPHORE-33: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const rules = await besideSpec(t, semaphoreRecipe, { seeds: 150, steps: 60, clients: 3 }, leaseProgram)
-  t.deepEqual(
+  assertTaken(
+    t,
     rules,
-    [10, 11, 12, 13, 14, 16, 17, 20, 21].map((rule) => `SEMAPHORE-${rule}`),
+    'SEMAPHORE-10 SEMAPHORE-11 SEMAPHORE-12 SEMAPHORE-13 SEMAPHORE-14 SEMAPHORE-16 SEMAPHORE-17 SEMAPHORE-20 SEMAPHORE-21',
   )
 })

@@ -4,6 +4,7 @@ import { topicRecipe } from '../../../spec/recipes/topic/topic-recipe.js'
 import { Marks } from '../../../src/client/recipes/marks.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import { Topic } from '../../../src/client/recipes/topic.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec } from './beside-spec.js'
 
 /** What a call reports when the machine returns from a state to `idle`. */
@@ -12,7 +13,7 @@ function outcomeOf(state: string, hasSessionEnded: boolean): string {
   return state.startsWith('publishing') && !hasSessionEnded ? 'published' : 'failed'
 }
 
-test('TOPIC-10 to TOPIC-30: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('TOPIC-30: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const walks = { seeds: 200, steps: 80, clients: 3, calls: 8 }
   const rules = await besideSpec(t, topicRecipe, walks, (client) => {
     const recipes = client as unknown as RecipeClient
@@ -39,8 +40,5 @@ test('TOPIC-10 to TOPIC-30: the code asks for what the machine’s state says, a
       },
     }
   })
-  t.deepEqual(
-    rules,
-    [10, 11, 12, 20, 21, 22, 23, 24].map((rule) => `TOPIC-${rule}`),
-  )
+  assertTaken(t, rules, 'TOPIC-10 TOPIC-11 TOPIC-12 TOPIC-20 TOPIC-21 TOPIC-22 TOPIC-23 TOPIC-24')
 })

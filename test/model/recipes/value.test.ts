@@ -7,6 +7,7 @@ import { Tree } from '../../../src/client/recipes/tree.js'
 import type { SharedSession } from '../../../src/client/shared-session.js'
 import type { WatchSignal } from '../../../src/client/watches/watched-paths.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 const path = '/config'
@@ -57,11 +58,8 @@ function treeProgram(client: AskingClient): Program<ValueContext> {
   }
 }
 
-test('VALUE-11 to VALUE-21: a tree asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('VALUE-20, VALUE-21: a tree asks for what the machine’s state says, and the invariants hold', async (t) => {
   const walks = { seeds: 200, steps: 40, clients: 3, calls: 6 }
   const rules = await besideSpec(t, valueRecipe, walks, treeProgram)
-  t.deepEqual(
-    rules,
-    [10, 11, 12, 13].map((rule) => `VALUE-${rule}`),
-  )
+  assertTaken(t, rules, 'VALUE-10 VALUE-11 VALUE-12 VALUE-13')
 })

@@ -44,6 +44,13 @@ export class TransitionCoverage {
     }
   }
 
+  /** @returns the rules of the transitions that these machines have taken */
+  rules(...machines: readonly AnyStateMachine[]): readonly string[] {
+    return machines
+      .flatMap(transitionsOf)
+      .flatMap(({ definition, rules }) => (this.taken.has(definition) ? rules : []))
+  }
+
   /** @returns the transitions that were never taken, such as `watch.standard: CHANGED #1 WATCHER-36` */
   missed(...machines: readonly AnyStateMachine[]): readonly string[] {
     return machines

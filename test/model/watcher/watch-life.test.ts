@@ -15,6 +15,7 @@ import {
 import { notifications } from '../../../spec/watcher/watch-transitions.js'
 import { Bench } from '../../support/bench.js'
 import { create } from '../../support/requests.js'
+import { assertTaken } from '../support/assert-taken.js'
 import { type FollowedMachine, follow } from '../support/followed-machine.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
 
@@ -225,7 +226,7 @@ const courses = [
   ...[['disconnect', 'reconnectLate'], ['remove'], ['close']],
 ]
 
-test('WATCHER-20 to WATCHER-71: the server notifies and keeps a watch as the machine does, on every transition', (t) => {
+test('the server notifies and keeps a watch as the machine does, on every transition', (t) => {
   for (const before of [[], ['toggle'], ['toggle', 'toggleChild']])
     for (const setting of Object.keys(settings))
       for (const course of courses) {
@@ -242,4 +243,11 @@ test('WATCHER-20 to WATCHER-71: the server notifies and keeps a watch as the mac
         }
       }
   t.deepEqual(coverage.missed(watchLifeMachine), [])
+  assertTaken(
+    t,
+    coverage.rules(watchLifeMachine),
+    `WATCHER-11 WATCHER-20 WATCHER-21 WATCHER-22 WATCHER-23 WATCHER-25 WATCHER-30 WATCHER-31 WATCHER-32 WATCHER-33
+    WATCHER-34 WATCHER-36 WATCHER-39 WATCHER-51 WATCHER-60 WATCHER-61 WATCHER-62 WATCHER-63 WATCHER-64 WATCHER-67
+    WATCHER-70 WATCHER-71 WATCHER-83`,
+  )
 })

@@ -26,7 +26,7 @@ test('RECONFIGURATION-23: a fourth server joins, and then votes', async (t) => {
   t.deepEqual(members.failures, [])
 })
 
-test('RECONFIGURATION-30 to 32: a leader that is removed hands over without an election, and its clients’ sessions stay', async (t) => {
+test('RECONFIGURATION-30, RECONFIGURATION-31, RECONFIGURATION-32: a leader that is removed hands over without an election, and its clients’ sessions stay', async (t) => {
   const members = await threeMembers()
   const [client, own] = [await members.client(1), await members.client(3)]
   const asked = { newMembers: [1, 2].map((sid) => line(sid)).join() }

@@ -24,7 +24,7 @@ const text = (servers: readonly string[], version: number) =>
   [...servers, `version=${version.toString(16)}`].join('\n')
 const read = (servers: readonly string[], version = 0) => readConfigText(text(servers, version), 'test')
 
-test('BROADCAST-100 to BROADCAST-103, RECONFIGURATION-41, ELECTION-77: a server has the model’s configuration', (t) => {
+test('BROADCAST-100, BROADCAST-101, RECONFIGURATION-41: a server has the model’s configuration', (t) => {
   const voters = (count: number) => ({
     participants: Array.from({ length: count }, (_, at) => at + 1),
     observers: [],
@@ -63,6 +63,13 @@ test('BROADCAST-100 to BROADCAST-103, RECONFIGURATION-41, ELECTION-77: a server 
   )
 })
 
+test('BROADCAST-103: a leader’s configuration becomes active, with its epoch as version, when it is established', (t) => {
+  const configuration = new Configuration(read(three), { isVersioned: true, logger: silent })
+  const parts = { members: currentMembership(1n, configuration), config: defaultConfig(), logger: silent }
+  new LeaderConfiguration(configuration, parts, { upToDate: new Set([1n, 2n]) }).establish(2)
+  t.is(configText(configuration.active), text(three, 2 * 2 ** 32))
+})
+
 test('BROADCAST-104: while a new configuration is proposed, a quorum is one of both', (t) => {
   const configuration = new Configuration(read(three, 1), { isVersioned: true, logger: silent })
   const isQuorum = (...sids: bigint[]) => currentMembership(1n, configuration).quorums.isQuorum(new Set(sids))
@@ -73,6 +80,8 @@ test('BROADCAST-104: while a new configuration is proposed, a quorum is one of b
   t.true(isQuorum(1n, 2n, 4n))
   configuration.activate(text(four, 2))
   t.true(isQuorum(1n, 3n, 4n))
+  configuration.propose(text(three, 3))
+  t.false(isQuorum(1n, 2n), 'only of the proposed one')
 })
 
 test('RECONFIGURATION-42: a server votes as a follower while a configuration is pending that makes it a voter', (t) => {

@@ -89,6 +89,13 @@ test('SESSION-53: a client moves to another server with its session, and its eph
   t.is(refused.response!.timeOut, 0)
 })
 
+test('ANSWERS-14: a follower that loses its leader closes the connections of its clients', async (t) => {
+  const members = await Members.serving(t, 3, { steered })
+  const client = await members.client(1)
+  await members.kill(3)
+  await t.notThrowsAsync(until('the connection is closed', () => client.isClosed))
+})
+
 test('SERVICE-62: before an epoch’s first write, clients move from its leader to any server', async (t) => {
   const members = await Members.serving(t, 3, { steered })
   const first = await members.client(3)

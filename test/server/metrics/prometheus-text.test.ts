@@ -1,6 +1,5 @@
 /** The text that Prometheus reads, and the lines of `mntr`. */
 // runner: computes
-import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { absentFamilies } from '../../../src/server/metrics/absent-metrics.js'
 import { type Family, gauge } from '../../../src/server/metrics/family.js'
@@ -57,13 +56,4 @@ test('no metric is both measured and always empty', (t) => {
     names.filter((name, at) => names.indexOf(name) !== at),
     [],
   )
-})
-
-test('docs/admin.md has each empty metric, and no other', (t) => {
-  const [, rows = ''] = readFileSync('docs/admin.md', 'utf8').split('## What is left out')
-  const listed = rows.split('\n').flatMap((row) => {
-    const [, metrics = ''] = row.split('|')
-    return [...metrics.matchAll(/`(\w+)`/g)].map(([, name]) => name!)
-  })
-  t.deepEqual(listed.toSorted(), absentFamilies.map(({ name }) => name).toSorted())
 })

@@ -31,7 +31,7 @@ const lastOf = (disk: SimulatedDisk) =>
   recover({ disk, compression, folders, tree: { extendedTypes: true }, trustEmpty: true, logger: silent })
     .tree.lastProcessedZxid
 
-test('records that a killed server had not synced are there after a start and a loss of power', async (t) => {
+test('BROADCAST-13: records that a killed server had not synced are there after a start and a loss of power', async (t) => {
   const queue = new EventQueue()
   const disk = new SimulatedDisk()
   makeFolders(disk, folders)

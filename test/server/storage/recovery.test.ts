@@ -111,7 +111,7 @@ test('a damaged log before a later one is rejected', async (t) => {
   t.regex(message, /and a later log continues/)
 })
 
-test('the snapshot before a damaged one is used, and the logs add the difference', async (t) => {
+test('BROADCAST-13: the snapshot before a damaged one is used, and the logs add the difference', async (t) => {
   const dataDir = temporaryFolder(t)
   const names = Array.from({ length: 30 }, (_, index) => `n${index}`)
   const server = await start(dataDir, { snapCount: 8 })

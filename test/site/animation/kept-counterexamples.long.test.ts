@@ -21,7 +21,7 @@ for (const [declare, file] of rotate(
     if (recipe === undefined && facts === undefined) t.deepEqual(wrongCaptions(frames, scenes), [])
     t.is(scenes.at(-1)!.from, end)
     const player = new Player({ maker, scenes })
-    for (let taken = 0; taken <= steps + 1; taken++) player.step(1)
+    for (let taken = 0; taken <= steps + scenes.length; taken++) player.step(1)
     t.is(player.scene, scenes.length - 1)
     t.notRegex(player.caption.text, /null|undefined/)
   })

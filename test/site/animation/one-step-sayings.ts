@@ -31,7 +31,18 @@ export const oneStepSayings: readonly CaptionCheck[] = [
           name === leader || role === 'down' || other.leader === Number(leader) - 1,
       ),
   ],
-  [/^Server (\d) receives write (\d) again/, ({ server }, name, write) => onDisk(server(name!), write!)],
+  [
+    /^Server (\d) receives (?:write|reconfig) (\d+), which it has on disk/,
+    ({ server }, name, write) => onDisk(server(name!), write!),
+  ],
+  [
+    /^Server (\d) (?:acknowledges|receives) (?:write|reconfig) (\d+), (?:and acknowledges it, )?but its disk lacks it/,
+    ({ server }, name, write) => !onDisk(server(name!), write!),
+  ],
+  [
+    /^Server (\d) writes to its log again/,
+    ({ server }, name) => server(name!).log.every(({ isOnDisk }) => isOnDisk),
+  ],
   [
     /^Server (\d) lacks write (\d), and its leader doesn't send it/,
     ({ server, picture }, name, write) =>
@@ -39,7 +50,7 @@ export const oneStepSayings: readonly CaptionCheck[] = [
       leaderOf(picture, server(name!)).log.some((entry) => entry.write === write),
   ],
   [
-    /^Server (\d) has written to its disk, which still lacks write (\d)/,
+    /^Server (\d) (?:has written to its disk, which|begins to write to its log, but its disk) still lacks write (\d)/,
     ({ server }, name, write) => !onDisk(server(name!), write!),
   ],
   [

@@ -41,7 +41,7 @@ test('a lost write ends with who has it, and what the model does next', (t) => {
   )
   t.regex(
     endOf('zookeeper-4643'),
-    /only server 2 has it on disk\. If all servers run and reach each other, every server ends up without/,
+    /only server 2 has it on disk\. If server 2 crashes now, and the others recover before server 2 restarts, every server ends up without/,
   )
   t.regex(endOf('zookeeper-3642'), /^Server 3 has write 2 on disk, and lacks write 1.* If it restarts now/)
 })

@@ -75,9 +75,7 @@ test('a user’s commands continue the film, and others can repeat them', (t) =>
   run(player, 60)
   t.regex(player.frame.picture.servers.map(({ role }) => role).join(), /leading.*,down$/)
   const again = playerOf('write')
-  const { from, did } = player.intervention!
-  again.repeat(did, player.time)
-  t.is(again.intervention!.from, from)
+  again.repeat(player.interventions, player.time)
   t.deepEqual(again.frame, player.frame)
   t.deepEqual(again.flights(), player.flights())
   t.throws(() => again.do('start 1'), { message: /"start 1" is not possible here/ })
@@ -122,9 +120,39 @@ test('a message that is held back waits, and what needs it too', (t) => {
   t.deepEqual(player.frame.picture.committed, [])
   t.true(player.flights()[0]!.isHeld)
   const again = playerOf('write')
-  again.repeat(player.intervention!.did, player.time)
+  again.repeat(player.interventions, player.time)
   t.deepEqual(again.flights(), player.flights())
   player.do(`release ${request!.id}`)
   run(player, 30)
   t.deepEqual(player.frame.picture.committed, ['1'])
+})
+
+test('a rewind releases a held message, and forgets the command', (t) => {
+  const player = playerOf('write')
+  player.seek(2.4)
+  player.do(`hold ${player.flights().find(({ label }) => label.startsWith('PROPOSAL'))!.id}`)
+  player.seek(1)
+  player.do('write 3')
+  t.deepEqual(
+    player.interventions.map(({ command }) => command),
+    ['write 3'],
+  )
+  t.deepEqual(player.frames.at(-1)!.picture.committed.toSorted(), ['1', '2'])
+})
+
+test('after a crash, each step shows the next sentence, and going back shows the same ones', (t) => {
+  const player = playerOf('write')
+  player.seek(6.06)
+  player.do('crash 3')
+  const captions = [player.caption]
+  for (const by of [1, 1, 1, -1, -1]) {
+    player.step(by)
+    captions.push(player.caption)
+  }
+  t.regex(captions[0]!.text, /^Server 3 crashes/)
+  t.deepEqual(
+    captions.slice(1, 4).map(({ from }) => from),
+    captions.slice(0, 3).map(({ to }) => to + 1),
+  )
+  t.deepEqual(captions.slice(4), [captions[2], captions[1]])
 })

@@ -1,14 +1,15 @@
 /** The output of `postmortem --json` plays as an animation. */
 import test from 'ava'
 import type { Report } from '../../../src/postmortem/report.js'
-import { isPostmortem, postmortemStory } from '../../../src/site/animation/opened/postmortem-story.js'
+import { postmortemStory } from '../../../src/site/animation/opened/postmortem-story.js'
+import { detectKind } from '../../../src/site/file-kind.js'
 import { Player } from '../../../src/site/animation/player.js'
 import { archiveOf } from '../../postmortem/known-incidents.js'
 import { run } from '../../postmortem/run-postmortem.js'
 
 test('the film of an incident shows who leads, the fault, and ends with the verdict', async (t) => {
   const { text } = await run(archiveOf('trunc-kept-in-memory'), '--json')
-  t.true(isPostmortem(text))
+  t.is(detectKind(text, 'report'), 'post-mortem')
   const story = postmortemStory(text)
   const { frames } = story.maker.animation
   for (const { text: caption, picture } of frames) {
@@ -17,7 +18,7 @@ test('the film of an incident shows who leads, the fault, and ends with the verd
   }
   t.true(frames.some((frame) => /^The log of server \d lacks/.test(frame.text)))
   const player = new Player(story)
-  for (let steps = 0; steps <= frames.length; steps++) player.step(1)
+  for (let steps = 0; steps <= frames.length + story.scenes.length; steps++) player.step(1)
   t.regex(story.scenes[player.scene]!.text, /ZOOKEEPER-5094/)
 })
 

@@ -124,13 +124,8 @@ export const serversSayings: readonly CaptionCheck[] = [
   [/^A client asks server (\d) for a write/, ({ server }, name) => server(name!).isServing],
   [/^The leader receives the write that server (\d) forwarded/, ({ picture }) => canClientsWrite(picture)],
   [
-    /^The leader has the (?:write|reconfig) on its own disk/,
-    ({ picture: { servers } }) =>
-      servers.some(({ role, log }) => role === 'leading' && log.at(-1)?.isOnDisk === true),
-  ],
-  [
-    /^Server (\d) receives the (?:write|reconfig)\. It is only in memory so far/,
-    ({ server }, name) => server(name!).log.at(-1)?.isOnDisk === false,
+    /^Server (\d) receives (?:write|reconfig) (\d+)\. It is only in memory so far/,
+    ({ server }, name, write) => !onDisk(server(name!), write!),
   ],
   [
     /^Server (\d) is told to apply the write before it serves clients/,
@@ -153,11 +148,14 @@ export const serversSayings: readonly CaptionCheck[] = [
       ),
   ],
   [
-    /^Server (\d) has the (?:write|reconfig) on disk, and only now/,
-    ({ server }, name) => server(name!).log.some(({ isOnDisk }) => isOnDisk),
+    /^Server (\d) has ((?:write|reconfig) .*) on disk(?:\.|, and only now acknowledges it)/,
+    ({ server, before }, name, writes) =>
+      writes!
+        .match(/\d+/g)!
+        .every((write) => onDisk(server(name!), write) && !onDisk(before.servers[Number(name) - 1]!, write)),
   ],
   [
-    /^Server (\d) acknowledges (?:write|reconfig) (\d)/,
+    /^Server (\d) acknowledges (?:write|reconfig) (\d+), which it has on disk/,
     ({ server }, name, write) => onDisk(server(name!), write!),
   ],
   [

@@ -18,8 +18,6 @@ export interface Scene {
 export interface Story {
   readonly maker: Animator
   readonly scenes: readonly Scene[]
-  /** Set for a post-mortem. The link to its details opens the raw file, since the explorer can't show it. */
-  readonly isReport?: boolean
 }
 
 export interface Chapter {

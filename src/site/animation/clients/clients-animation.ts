@@ -43,8 +43,8 @@ export class ClientsAnimation implements Animator {
   private readonly frames: Frame[] = []
   private readonly clients: Client[] = []
   private readonly requests = new Map<string, Request>()
-  /** The user's commands, to repeat them in another animation. */
-  private readonly done: { readonly command: string; readonly at: number }[] = []
+  /** The commands and the automatic steps so far, to repeat them in another animation. */
+  private readonly done: { readonly command?: string; readonly at: number }[] = []
   private readonly agenda = new Agenda(() => this.end)
   private state = service.initial(defaultSettings, { now: start }) as Service<Watches>
   private readonly serving: ServingServers
@@ -91,12 +91,11 @@ export class ClientsAnimation implements Animator {
   /** `crash 1`, `start 1`, `A connect 2`, `A disconnect`, or a request as scenarios write them: `A getData /config watch`. */
   do(command: string, moment?: number): void {
     const [, name = '', text = ''] = /^(\w+) (.*)$/.exec(command) ?? []
-    if (name === 'crash' || name === 'start')
-      return this.changeServer(command, name, Number(text) - 1, moment)
-    const client = this.clients.find((each) => each.name === name)
-    if (client === undefined) throw new Error(`"${command}" does not begin with a client's name`)
     const at = Math.max(this.end + gap, moment ?? this.end + pause)
     this.done.push({ command, at })
+    if (name === 'crash' || name === 'start') return this.changeServer(name, Number(text) - 1, at)
+    const client = this.clients.find((each) => each.name === name)
+    if (client === undefined) throw new Error(`"${command}" does not begin with a client's name`)
     const [, server] = /^connect (\d+)$/.exec(text) ?? []
     if (server !== undefined) {
       if (!this.serves(Number(server) - 1)) throw new Error(`server ${server} serves no clients now`)
@@ -105,21 +104,16 @@ export class ClientsAnimation implements Animator {
     else this.ask(client, text, at)
   }
 
-  /** Rewinds: replays the commands up to a moment in a new animation. */
+  /** Rewinds: replays the steps up to a moment in a new animation. */
   upTo(moment: number): ClientsAnimation {
     const animation = new ClientsAnimation(
       this.servers,
       this.clients.map(({ name }) => name),
     )
-    const goOn = (until: number): void => {
-      for (let next = animation.next(); next !== undefined && next.due <= until; next = animation.next())
-        next.take()
-    }
-    for (const { command, at } of this.done.filter((each) => each.at <= moment)) {
-      goOn(at)
-      animation.do(command, at)
-    }
-    goOn(moment)
+    const count = this.done.findLastIndex(({ at }) => at <= moment) + 1
+    for (const { command, at } of this.done.slice(0, count))
+      if (command === undefined) animation.next()!.take()
+      else animation.do(command, at)
     return animation
   }
 
@@ -127,11 +121,10 @@ export class ClientsAnimation implements Animator {
     return this.serving.leader !== null && this.serving.isUp[server] === true
   }
 
-  private changeServer(command: string, change: 'crash' | 'start', server: number, moment?: number): void {
+  private changeServer(change: 'crash' | 'start', server: number, at: number): void {
     const { serving } = this
-    if (serving.isUp[server] !== (change === 'crash')) throw new Error(`"${command}" is not possible here`)
-    const at = Math.max(this.end + gap, moment ?? this.end + pause)
-    this.done.push({ command, at })
+    if (serving.isUp[server] !== (change === 'crash'))
+      throw new Error(`"${change} ${server + 1}" is not possible here`)
     const before = serving.leader
     serving[change](server)
     for (const client of this.clients)
@@ -325,6 +318,7 @@ export class ClientsAnimation implements Animator {
     this.agenda.remove(item)
     this.keepAlive(item.due)
     item.take()
+    this.done.push({ at: Math.max(item.due, this.end) })
   }
 
   /** Clients ping while they are connected. Pings aren't shown, because they would hide the other messages. */

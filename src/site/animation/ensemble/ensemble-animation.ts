@@ -49,8 +49,6 @@ export class EnsembleAnimation implements Animator {
     private readonly model: AnyModel,
     first: unknown = model.initial()[0],
     moments: readonly Moment[] = [],
-    /** Messages that the user holds back. */
-    private readonly held = new Set<number>(),
   ) {
     this.moments = [...moments]
     if (moments.length === 0)
@@ -58,12 +56,7 @@ export class EnsembleAnimation implements Animator {
   }
 
   get animation(): Animation {
-    const { flights } = this.last
-    const shown =
-      this.held.size === 0
-        ? flights
-        : flights.map((flight) => (this.held.has(flight.id) ? { ...flight, isHeld: true } : flight))
-    return { frames: this.moments.map(({ frame }) => frame), flights: shown }
+    return { frames: this.moments.map(({ frame }) => frame), flights: this.last.flights }
   }
 
   get end(): number {
@@ -79,7 +72,7 @@ export class EnsembleAnimation implements Animator {
     let first: AutomaticStep | undefined
     for (const { action, since } of this.last.possible) {
       if (!withRoutine && action.kind === 'local' && action.event.type === 'RESEND') continue
-      if (action.kind === 'deliver' && this.held.has(this.oldestOn(action) ?? -1)) continue
+      if (action.kind === 'deliver' && this.last.frame.held?.includes(this.oldestOn(action) ?? -1)) continue
       const duration = durationOf(action, this.last.state)
       if (duration === null || (first !== undefined && first.due <= since + duration)) continue
       first = { due: since + duration, take: () => this.take(action) }
@@ -95,7 +88,7 @@ export class EnsembleAnimation implements Animator {
 
   do(command: string, moment?: number): void {
     const [, message] = /^(?:hold|release) (\d+)$/.exec(command) ?? []
-    if (message !== undefined) return this.hold(Number(message), command.startsWith('hold'))
+    if (message !== undefined) return this.hold(Number(message), command.startsWith('hold'), moment)
     const found = this.last.possible.find(
       ({ action }) => action.kind === 'world' && commandOf(action.action as WorldAction) === command,
     )
@@ -105,12 +98,12 @@ export class EnsembleAnimation implements Animator {
 
   upTo(moment: number): EnsembleAnimation {
     const moments = this.moments.filter(({ frame }) => frame.at <= moment)
-    return new EnsembleAnimation(this.model, undefined, moments, new Set(this.held))
+    return new EnsembleAnimation(this.model, undefined, moments)
   }
 
   /** Takes a step at a moment, or when it comes by itself. Throws an Error for one that the model does not allow. */
   take(action: EnsembleAction, moment?: number): void {
-    const { state: before, possible, flights, onTheirWay, asked } = this.last
+    const { frame, state: before, possible, flights, onTheirWay, asked } = this.last
     const key = canonical(action)
     const allowed = possible.find((each) => each.key === key)
     if (allowed === undefined) throw new Error(`the model does not allow ${key} here`)
@@ -130,6 +123,7 @@ export class EnsembleAnimation implements Animator {
         at,
         ...narrate(before, action, after, description),
         actor,
+        held: frame.held ?? [],
       },
       key,
     )
@@ -171,9 +165,19 @@ export class EnsembleAnimation implements Animator {
     return this.last.onTheirWay.get(channelOf(action))?.[0]
   }
 
-  private hold(message: number, isHeld: boolean): void {
-    if (isHeld) this.held.add(message)
-    else this.held.delete(message)
+  /** Holding is a step of its own, so that a rewind undoes it. */
+  private hold(id: number, isHeld: boolean, moment = 0): void {
+    const { frame, flights } = this.last
+    const message = flights[id]
+    if (message === undefined || message.endsAt !== undefined)
+      throw new Error(`message ${id} is not in transit`)
+    const held = [...(frame.held ?? []).filter((each) => each !== id), ...(isHeld ? [id] : [])]
+    const text = isHeld ? `You hold ${message.label} back.` : `You release ${message.label}.`
+    const at = Math.max(this.end + gap, moment)
+    this.moments.push({
+      ...this.last,
+      frame: { at, text, rules: [], actor: null, picture: frame.picture, held },
+    })
   }
 }
 

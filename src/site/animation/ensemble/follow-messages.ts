@@ -5,7 +5,7 @@ import { nobody } from '../../../../spec/election/vote.js'
 import { counterOf, type Zxid, epochOf, formatZxid } from '../../../../spec/broadcast/zxid.js'
 import type { NetworkAction } from '../../../check/model/network.js'
 import { canonical } from '../../../check/values/canonical.js'
-import type { Flight, MessageKind, MessageContent } from '../picture.js'
+import { type Flight, type MessageContent, kindOfPacket } from '../picture.js'
 import { type EnsembleState, kindOf } from './ensemble-picture.js'
 
 /** Each channel's indexes into `flights`, oldest first, by `lane from to`. Null is a connection's end, which isn't drawn. */
@@ -71,51 +71,24 @@ function goneFrom(was: readonly (Message | null)[], now: readonly (Message | nul
   return was.length
 }
 
-interface Label {
-  readonly label: string
-  readonly kind: MessageKind
-}
-
 /**
  * Messages between servers as short labels: the protocol's own names, with the write or the server that they are about.
  * @param txns all writes that leaders have proposed, to name a write by its zxid
  */
-function labelOf(message: Message, txns: readonly Txn[]): Label {
+function labelOf(message: Message, txns: readonly Txn[]): Pick<Flight, 'label' | 'kind'> {
   if ('round' in message) {
     const { state, vote } = message
     if (state !== 'looking') return { kind: 'vote', label: `${vote.leader} leads` }
     return { kind: 'vote', label: vote.leader === nobody ? 'who leads?' : `vote ${vote.leader}` }
   }
-  const write = (zxid: Zxid): string => String(txns.find((txn) => txn.zxid === zxid)?.request ?? '')
-  switch (message.type) {
-    case 'FOLLOWERINFO':
-    case 'OBSERVERINFO':
-    case 'ACKEPOCH':
-      return { kind: 'epoch', label: message.type }
-    case 'LEADERINFO':
-    case 'NEWLEADER':
-      return { kind: 'epoch', label: `${message.type} ${message.epoch}` }
-    case 'DIFF':
-    case 'TRUNC':
-    case 'SNAP':
-    case 'UPTODATE':
-      return { kind: 'sync', label: message.type }
-    case 'PROPOSAL':
-    case 'INFORM':
-      return { kind: 'write', label: `${message.type} ${message.txn.request}` }
-    case 'REQUEST':
-      return { kind: 'write', label: `REQUEST ${message.request}` }
-    case 'ACK':
-      return { kind: 'ack', label: counterOf(message.zxid) === 0 ? 'ACK' : `ACK ${write(message.zxid)}` }
-    case 'COMMIT':
-      return { kind: 'commit', label: `COMMIT ${write(message.zxid)}` }
-    case 'COMMITANDACTIVATE':
-    case 'INFORMANDACTIVATE':
-      return { kind: 'commit', label: message.type }
-    default:
-      // A variant may have packets of its own.
-      return { kind: 'sync', label: (message as { readonly type: string }).type }
-  }
+  const { type, epoch, zxid, txn, request } = message as { type: string } & Partial<
+    Txn & { epoch: number; txn: Txn }
+  >
+  const written = ['ACK', 'COMMIT'].includes(type) ? txns.find((each) => each.zxid === zxid) : txn
+  const about = type.endsWith('ACTIVATE')
+    ? ''
+    : (written?.request ?? request ?? (/LEADER/.test(type) ? epoch : ''))
+  return { kind: kindOfPacket(type), label: `${type} ${about}`.trimEnd() }
 }
 
 /**

@@ -114,7 +114,7 @@ function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narr
         `Server ${sid} compares the two logs, and decides how to bring the other server up to date.`,
       )
     case 'LOG':
-      return tell('logged', sid, `The leader has the ${kindOf(before.peer.toLog[0])} on its own disk.`)
+      return logged(step, before, after)
     case 'ACK':
       return aside(acknowledged(step, before))
     case 'REQUEST':
@@ -131,13 +131,13 @@ function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narr
 }
 
 /** A learner acknowledges each write, and twice the epoch: when it has the data, and when it serves. */
-function acknowledged({ event: { from, message } }: ServerStep, leader: Server): string {
+function acknowledged({ event: { from, message }, sender }: ServerStep, leader: Server): string {
   const { zxid } = message as { readonly zxid: number }
   const { peer } = leader
   const learner = leader.life === 'leading' ? leader.peer.learners.find(({ sid }) => sid === from) : undefined
   const write = [...peer.database.txns, ...peer.disk.log, ...peer.toLog].find((txn) => txn.zxid === zxid)
   if (write !== undefined)
-    return `Server ${from} acknowledges ${kindOf(write)} ${write.request}, which it has on disk.`
+    return `Server ${from} acknowledges ${kindOf(write)} ${write.request}, ${onDisk(sender.server!).includes(write.request) ? 'which it has on disk' : 'but its disk lacks it'}.`
   return learner?.stage === 'uptodate'
     ? `Server ${from} tells its leader that it serves clients.`
     : `Server ${from} acknowledges epoch ${epochOf(zxid)}, as a sign that it has the leader's data.`
@@ -154,8 +154,12 @@ function asLearner(step: ServerStep, before: Server, after: Server): Partial<Nar
   const leader = after.life === 'following' ? after.peer.leader : event.from
   const epoch = after.life === 'following' ? after.peer.epoch : 0
   /** While it synchronizes, the writes that it receives belong to its leader's data, and no client reads them. */
-  const ofWrite = (id: string, text: string, whileSynchronizing = text): Partial<Narration> =>
-    isServing(after) ? tell(id, sid, text) : aside(whileSynchronizing)
+  const ofWrite = (
+    id: string,
+    who: number | null,
+    text: string,
+    whileSynchronizing = text,
+  ): Partial<Narration> => (isServing(after) ? tell(id, who, text) : aside(whileSynchronizing))
   switch (event.type) {
     case 'LEADERINFO':
       return before.peer.disk.acceptedEpoch === epoch
@@ -181,22 +185,19 @@ function asLearner(step: ServerStep, before: Server, after: Server): Partial<Nar
       return tell('same data', sid, `Server ${sid} is up to date, and serves clients.`)
     case 'PROPOSAL': {
       const { txn } = event.message as { readonly txn: Txn }
-      return ofWrite(
-        'logged',
-        onDisk(before).includes(txn.request)
-          ? `Server ${sid} receives ${kindOf(txn)} ${txn.request} again.`
-          : `Server ${sid} receives the ${kindOf(txn)}. It is only in memory so far.`,
-      )
+      const received = `Server ${sid} receives ${kindOf(txn)} ${txn.request}`
+      if (onDisk(after).includes(txn.request)) return aside(`${received}, which it has on disk.`)
+      if (step.acknowledges)
+        return tell('false claim', sid, `${received}, and acknowledges it, but its disk lacks it.`)
+      return ofWrite('logged', null, `${received}. It is only in memory so far.`)
     }
     case 'LOG':
-      return ofWrite(
-        'logged',
-        `Server ${sid} has the ${kindOf(before.peer.toLog[0])} on disk, and only now acknowledges it.`,
-      )
+      return logged(step, before, after)
     case 'COMMIT':
     case 'INFORM':
       return ofWrite(
         'applied',
+        sid,
         `Server ${sid} applies the committed write: its clients can read it.`,
         `Server ${sid} is told to apply the write before it serves clients.`,
       )
@@ -209,6 +210,29 @@ function asLearner(step: ServerStep, before: Server, after: Server): Partial<Nar
       return null
   }
 }
+
+/** What a step of the log has put on disk. With a bug, that can be nothing, or a write that was acknowledged earlier. */
+function logged(
+  { sid, acknowledges, reconfigs }: ServerStep,
+  before: Server,
+  after: Server,
+): Partial<Narration> {
+  const added = onDisk(after).filter((write) => !onDisk(before).includes(write))
+  const lacking = nameWrites(inMemory(after), reconfigs)
+  if (added.length === 0)
+    return aside(
+      inMemory(after).length === 0
+        ? `Server ${sid} writes to its log again what it has on disk.`
+        : `Server ${sid} begins to write to its log, but its disk still lacks ${lacking}.`,
+    )
+  const stored = `Server ${sid} has ${nameWrites(added, reconfigs)} on disk`
+  if (after.life === 'leading') return tell('logged', sid, `${stored}.`)
+  if (!acknowledges) return aside(`${stored}.`)
+  return tell('logged', sid, `${stored}, and only now acknowledges it.`)
+}
+
+const inMemory = (server: Server): readonly string[] =>
+  logOf(server).flatMap(({ isOnDisk, write }) => (isOnDisk ? [] : [write]))
 
 const proposedIn = (messages: readonly unknown[]): readonly number[] =>
   (messages as readonly (Partial<{ readonly txn: Txn }> | null)[]).flatMap((message) =>
@@ -266,14 +290,12 @@ function written({ sid, all, reconfigs }: ServerStep, before: Server, after: Ser
   const cut = cutBetween(before, after)
   if (cut.length > 0)
     return tell('removed', sid, `Server ${sid} removes ${nameWrites(cut, reconfigs)} from its disk.`)
-  if (currentEpoch === before.peer.disk.currentEpoch && hasMore(before, after)) {
-    const inMemory = logOf(after).flatMap(({ isOnDisk, write }) => (isOnDisk ? [] : [write]))
+  if (currentEpoch === before.peer.disk.currentEpoch && hasMore(before, after))
     return aside(
-      inMemory.length === 0
+      inMemory(after).length === 0
         ? `Server ${sid} has written the leader's data to disk.`
-        : `Server ${sid} has written to its disk, which still lacks ${nameWrites(inMemory, reconfigs)}.`,
+        : `Server ${sid} has written to its disk, which still lacks ${nameWrites(inMemory(after), reconfigs)}.`,
     )
-  }
   // The epoch claims that its data is on the disk. A server that writes it too early makes a false claim.
   const missing = missingOnDisk(after, all)
   return missing.length === 0

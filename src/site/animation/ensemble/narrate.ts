@@ -13,6 +13,8 @@ import { type EnsembleState, findReconfigs, partsOf } from './ensemble-picture.j
 import { narrateBroadcast } from './narrate-broadcast.js'
 import type { EnsembleAction } from './natural-pace.js'
 import { type Narration, type ServerStep, type TakenEvent, aside } from './server-step.js'
+import { capitalize } from '../../../base/text/capitalize.js'
+import { joinWords } from '../../../base/text/join-words.js'
 
 export function narrate(
   before: EnsembleState,
@@ -20,10 +22,15 @@ export function narrate(
   after: EnsembleState,
   { text, rules, process }: StepDescription,
 ): Narration {
-  const own = { text: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`, rules }
+  const own = { text: `${capitalize(text)}.`, rules }
   if (action.kind === 'world') return { ...own, ...narrateWorld(before, after, action.action as WorldAction) }
   if (process === undefined) return own
+  const countAcks = ({ channels }: EnsembleState): number =>
+    channels
+      .flatMap((lane) => lane[process]!.flat())
+      .filter((sent) => sent && 'type' in sent && sent.type === 'ACK').length
   const step: ServerStep = {
+    acknowledges: countAcks(after) > countAcks(before),
     sid: process + 1,
     before: partsOf(before.locals[process]!),
     after: partsOf(after.locals[process]!),
@@ -101,7 +108,7 @@ function narrateWorld(
     }
     case 'elect':
       return {
-        text: `${action.quorum.length === 1 ? 'Server' : 'Servers'} ${list(action.quorum)} ${action.quorum.length === 1 ? 'elects' : 'elect'} server ${action.leader}.`,
+        text: `${action.quorum.length === 1 ? 'Server' : 'Servers'} ${joinWords(action.quorum)} ${action.quorum.length === 1 ? 'elects' : 'elect'} server ${action.leader}.`,
       }
     default:
       return (action as { readonly do: string }).do === 'find'
@@ -118,12 +125,9 @@ function narrateNewMembers(action: object): Partial<Narration> {
   if (members === undefined) return {}
   const { participants } = members
   return {
-    text: `A client asks server ${server} for a change of the members: once it is committed, only ${participants.length === 1 ? 'server' : 'servers'} ${list(participants)} will vote.`,
+    text: `A client asks server ${server} for a change of the members: once it is committed, only ${participants.length === 1 ? 'server' : 'servers'} ${joinWords(participants)} will vote.`,
   }
 }
-
-const list = (sids: readonly number[]): string =>
-  sids.length < 2 ? String(sids[0]) : `${sids.slice(0, -1).join(', ')} and ${sids.at(-1)}`
 
 /** Explains a step of an election; null for any other step. */
 function narrateElection({ sid, before, after, event }: ServerStep): Partial<Narration> | null {

@@ -24,6 +24,8 @@ export interface ServerStep {
   readonly before: Parts
   readonly after: Parts
   readonly event: TakenEvent
+  /** Whether the step sent an ACK. */
+  readonly acknowledges: boolean
   /** Writes that the step committed. */
   readonly committed: readonly { readonly request: number }[]
   /** The state of the received message's sender. `Parts` is one server's state, split by its machines. */

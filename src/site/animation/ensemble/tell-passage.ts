@@ -1,5 +1,7 @@
 /** Summarizes consecutive animation steps of one kind (a "passage") in one sentence for `captions.ts`: "All three servers write it to disk". */
 import type { Frame, Picture, ServerPicture } from '../picture.js'
+import { capitalize } from '../../../base/text/capitalize.js'
+import { joinWords } from '../../../base/text/join-words.js'
 
 /**
  * The input for a passage's sentence. A `Picture` is the ensemble's displayed state, in which `leader` is an index: a sid minus
@@ -16,25 +18,26 @@ interface PassageInput {
 
 /** The sentence for each kind of passage. Null falls back to the last step's own caption. */
 const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> = {
-  crash: ({ who }) => `Servers ${list(who)} crash. Their memory is lost, and their disks stay.`,
+  crash: ({ who }) => `Servers ${joinWords(who)} crash. Their memory is lost, and their disks stay.`,
   start: ({ who, after: { servers } }) =>
     who.every((sid) => servers[sid - 1]!.vote === null)
-      ? `Servers ${list(who)} start, and look for a leader.`
-      : `Servers ${list(who)} start. They know of no leader, so each votes for itself.`,
+      ? `Servers ${joinWords(who)} start, and look for a leader.`
+      : `Servers ${joinWords(who)} start. They know of no leader, so each votes for itself.`,
   cut: ({ notes }) => tellLinks(notes, "can't reach", 'any more'),
   heal: ({ notes }) => tellLinks(notes, 'can reach', 'again'),
   asked: ({ who }) =>
     `A client asks server ${who[0]} for a write. The server forwards it to the leader, which proposes it to all.`,
-  lost: ({ who }) => `Servers ${list(who)} have lost the connection to their leader, and look for a new one.`,
+  lost: ({ who }) =>
+    `Servers ${joinWords(who)} have lost the connection to their leader, and look for a new one.`,
   timeout: ({ who }) =>
-    `Servers ${list(who)} have heard nothing of their leader for too long. They look for a new one.`,
+    `Servers ${joinWords(who)} have heard nothing of their leader for too long. They look for a new one.`,
   votes({ who, notes, after: { servers } }) {
     const looking = servers.filter(({ role, isSilent }) => role === 'looking' && isSilent !== true)
     const [first] = looking
     if (who.length < 2 || !first?.vote || looking.some(({ vote }) => vote !== first.vote)) return null
     const name = first.vote
     if (looking.length * 2 <= servers.length)
-      return `${capital(serversOf(looking.map((each) => each.name)))} vote for server ${name}. They are no majority, so nobody leads, and clients can't write.`
+      return `${capitalize(serversOf(looking.map((each) => each.name)))} vote for server ${name}. They are no majority, so nobody leads, and clients can't write.`
     const why = notes.findLast((note) => note.startsWith(`server ${name} `))?.replace(/^server \d/, 'it')
     // A server that is down or cut off may have a larger sid.
     const among = servers.at(-1)!.name === name ? '' : ' of those that can vote'
@@ -60,22 +63,22 @@ const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> 
     const promise = `${who.length === 1 ? 'promises' : 'promise'} on disk to follow no older leader`
     const opened = Math.max(...before.servers.map((server) => server.promised ?? 0)) < promised
     return opened && !isServing
-      ? `Server ${name} opens epoch ${promised}, a new number. ${capital(serversOf(who))} ${promise}.`
-      : `${capital(serversOf(who))} ${promise}: this is epoch ${promised}.`
+      ? `Server ${name} opens epoch ${promised}, a new number. ${capitalize(serversOf(who))} ${promise}.`
+      : `${capitalize(serversOf(who))} ${promise}: this is epoch ${promised}.`
   },
   'same data'({ who, before, after: { servers } }) {
     if (who.length === 0) return null
     const { name, epoch, isServing } = leaderOf(who[0]!, servers)
-    const same = `${capital(serversOf(who))} ${who.length === 1 ? 'has' : 'have'} the same data as server ${name}`
+    const same = `${capitalize(serversOf(who))} ${who.length === 1 ? 'has' : 'have'} the same data as server ${name}`
     const hasBegun = isServing && !before.servers.some((each) => each.name === name && each.isServing)
     return hasBegun
       ? `${same}. Epoch ${epoch} begins, and clients can write.`
       : `${same}, and ${who.length === 1 ? 'serves' : 'serve'} clients.`
   },
   logged: ({ who, after: { servers } }) =>
-    who.length === 1
+    who.length < 2
       ? null
-      : `${who.length === servers.length ? `All ${numbers[who.length] ?? who.length} servers` : capital(serversOf(who))} write it to disk, and only then acknowledge it.`,
+      : `${who.length === servers.length ? `All ${numbers[who.length] ?? who.length} servers` : capitalize(serversOf(who))} write it to disk, and only then acknowledge it.`,
   recovery({ who, notes, before, after }) {
     const { servers } = after
     const wasLeading = ({ name }: ServerPicture): boolean =>
@@ -83,7 +86,7 @@ const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> 
     const leader = servers.find((server) => server.role === 'leading' && !wasLeading(server))
     if (leader !== undefined) {
       const voters = [...followersOf(leader, servers), Number(leader.name)].sort((a, b) => a - b)
-      const elected = `${capital(serversOf(voters))} elect server ${leader.name}`
+      const elected = `${capitalize(serversOf(voters))} elect server ${leader.name}`
       return leader.isServing
         ? `${elected}. Epoch ${leader.epoch} begins, and clients can write.`
         : `${elected}, which opens epoch ${leader.promised}.`
@@ -98,9 +101,9 @@ const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> 
       return (who.length > 1 && who.every(isLost) ? tellers['lost'] : tellers['votes'])!(told)
     const [follows, serves] = joined.length === 1 ? ['follows', 'has'] : ['follow', 'have']
     const then = joined.every((sid) => servers[sid - 1]!.isServing) ? `, and ${serves} the same data now` : ''
-    return `${capital(serversOf(joined))} ${follows} server ${leaderOf(joined[0]!, servers).name}${then}.`
+    return `${capitalize(serversOf(joined))} ${follows} server ${leaderOf(joined[0]!, servers).name}${then}.`
   },
-  applied: ({ who }) => `${capital(serversOf(who))} apply the committed write: their clients can read it.`,
+  applied: ({ who }) => `${capitalize(serversOf(who))} apply the committed write: their clients can read it.`,
 }
 
 /** One sentence for steps that follow each other. @param id of the passage; undefined for a step of its own */
@@ -145,7 +148,7 @@ export function tellBeginning(
   if (steps <= 0) return null
   const text =
     leader === -1
-      ? `${capital(serversOf(joined.map((at) => at + 1)))} ${joined.length === 1 ? 'asks' : 'ask'} the others who leads.`
+      ? `${capitalize(serversOf(joined.map((at) => at + 1)))} ${joined.length === 1 ? 'asks' : 'ask'} the others who leads.`
       : 'The servers elect a leader. Clients can’t write until it has a quorum.'
   return { text, steps }
 }
@@ -161,13 +164,8 @@ function leaderOf(sid: number, servers: readonly ServerPicture[]): ServerPicture
   return servers[server.leader ?? sid - 1]!
 }
 
-const list = (names: readonly (string | number)[]): string =>
-  names.length < 2 ? String(names[0]) : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-
-const serversOf = (sids: readonly (string | number)[]): string =>
-  `${sids.length === 1 ? 'server' : 'servers'} ${list(sids)}`
-
-const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
+export const serversOf = (sids: readonly (string | number)[]): string =>
+  `${sids.length === 1 ? 'server' : 'servers'} ${joinWords(sids)}`
 
 /** @param notes the ends of each link, as `1,3` */
 function tellLinks(notes: readonly string[], reach: string, then: string): string | null {
@@ -175,5 +173,5 @@ function tellLinks(notes: readonly string[], reach: string, then: string): strin
   const common = pairs[0]!.find((sid) => pairs.every((pair) => pair.includes(sid)))
   if (common === undefined) return null
   const others = pairs.map((pair) => pair.find((sid) => sid !== common)!)
-  return `Server ${common} ${reach} servers ${list(others)} ${then}.`
+  return `Server ${common} ${reach} servers ${joinWords(others)} ${then}.`
 }

@@ -4,7 +4,7 @@ import type { Request } from '../../../../spec/vocabulary/index.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import { labelOfOutput, labelOfRequest, narrateOutput } from '../clients/narrate-clients.js'
 import { treeOf } from '../clients/clients-picture.js'
-import type { ClientMood, Animation, Flight, Frame } from '../picture.js'
+import { type ClientMood, type Animation, type Flight, type Frame, plainServer } from '../picture.js'
 
 /** Seconds of animation: the recorded time between events is clamped to `gap`…`maxPause`, and a message takes `travel`. */
 const gap = 0.6
@@ -36,19 +36,7 @@ export function animationOfClients(events: readonly RecordedEvent[]): Animation 
   const clients: Client[] = []
   const flights: Flight[] = []
   const draw = (tree: Tree | undefined): Frame['picture'] => ({
-    servers: [
-      {
-        name: '1',
-        role: 'leading',
-        leader: null,
-        vote: null,
-        epoch: 0,
-        isServing: true,
-        log: [],
-        machine: 'service',
-        state: 'serving',
-      },
-    ],
+    servers: [plainServer('1', 'leading', true)],
     clients: clients.map(({ connection, says, mood, isOpen }) => ({
       name: `connection ${connection}`,
       server: isOpen ? 0 : null,

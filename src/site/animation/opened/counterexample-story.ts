@@ -12,6 +12,7 @@ import { modelForReaders } from '../recipes/recipe-model.js'
 import { RecipeAnimation } from '../recipes/recipe-animation.js'
 import { animationOfSteps } from './steps-animation.js'
 import { tellEnding } from './tell-ending.js'
+import { capitalize } from '../../../base/text/capitalize.js'
 
 /** Models whose processes are servers of an ensemble. */
 const ensembles = [
@@ -43,13 +44,13 @@ export function counterexampleStory(counterexample: Counterexample, variant?: Va
       text: [
         variant === undefined ? '' : `The bug: ${variant.title}. ${explain(variant.title)}`.trim(),
         isAllowed
-          ? `${capital(happens)} This takes ${steps.length} steps.`.trim()
+          ? `${capitalize(happens)} This takes ${steps.length} steps.`.trim()
           : `${steps.length} steps lead there.`,
         isAllowed
           ? ''
           : `Each is allowed${variant === undefined ? '' : ' by the rules with this bug'}. Together, they break a promise.`,
         hasBeginning ? 'First, the servers elect a leader, as usual.' : '',
-        isAnyTieWon(counterexample)
+        isAnyTieWon(counterexample) && !isAllowed
           ? 'The search ignores server numbers, so between equal data any can win here. That is not the bug.'
           : '',
       ]
@@ -68,7 +69,7 @@ export function counterexampleStory(counterexample: Counterexample, variant?: Va
         ]
       : []),
     isAllowed
-      ? { from: maker.end, title: shown, text: capital(happens), outcome: 'This breaks no rule.' }
+      ? { from: maker.end, title: shown, text: capitalize(happens), outcome: 'This breaks no rule.' }
       : {
           from: maker.end,
           ...verdictOf(counterexample, isEnsemble ? tellEnding(counterexample.violation.rule, maker) : null),
@@ -89,13 +90,11 @@ function titleOf({ violation: { rule, name } }: Counterexample, variant: Variant
   const wrong = whatGoesWrong(rule, name)
   // Bugs have the numbers of their projects; other variants are named for their cause.
   const isNumbered = variant !== undefined && /^[a-z0-9]+-\d+$/.test(variant.id)
-  return isNumbered ? `${variant.id.toUpperCase()}: ${wrong}` : capital(wrong)
+  return isNumbered ? `${variant.id.toUpperCase()}: ${wrong}` : capitalize(wrong)
 }
 
 /** As the checker says it, with a capital letter and a full stop. */
-const sentence = (text: string): string => `${capital(text)}${text.endsWith('.') ? '' : '.'}`
-
-const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
+const sentence = (text: string): string => `${capitalize(text)}${text.endsWith('.') ? '' : '.'}`
 
 function animationOfEnsemble(
   { request, start, steps }: Counterexample,
@@ -123,7 +122,7 @@ function verdictOf(
   { violation: { kind, rule, name, found } }: Counterexample,
   meaning: string | null,
 ): Omit<Scene, 'from'> {
-  const title = kind === 'deadlock' ? 'No step is possible' : capital(whatGoesWrong(rule, name))
+  const title = kind === 'deadlock' ? 'No step is possible' : capitalize(whatGoesWrong(rule, name))
   // Some invariants report only their own name, which the outcome has.
   const text = found.includes(name) ? 'The rules forbid the state after this step.' : sentence(found)
   return { title, text: meaning ?? text, outcome: `This breaks ${rule}: ${name}.` }

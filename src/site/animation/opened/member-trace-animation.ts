@@ -1,7 +1,14 @@
 /** Converts a recorded trace to an animation of the ensemble, for `trace-story.ts`: elections, roles, and packets between servers. */
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
-import type { Animation, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '../picture.js'
-import type { ElectionInput, LeaderInput, LearnerInput } from '../../../server/trace/member-input.js'
+import {
+  type Animation,
+  type Flight,
+  type Frame,
+  type ServerPicture,
+  kindOfPacket,
+  plainServer,
+} from '../picture.js'
+import type { ElectionInput } from '../../../server/trace/member-input.js'
 
 /** Seconds between two steps; real ones are too quick to see. */
 const gap = 0.45
@@ -19,16 +26,9 @@ const informs: readonly unknown[] = ['INFORM', 'INFORMANDACTIVATE']
 type MemberEvent = TraceEvent<'election' | 'learner' | 'leader'>
 type Fields = Readonly<Record<string, unknown>>
 
-interface Server {
+/** Its `leader` is a sid, unlike a picture's. */
+type Server = { -readonly [Field in keyof ServerPicture]: ServerPicture[Field] } & {
   readonly sid: number
-  role: ServerPicture['role']
-  leader: number | null
-  vote: string | null
-  epoch: number
-  isServing: boolean
-  log: LogEntry[]
-  machine: string
-  state: string
   /** On a leader, the sid behind each connection. */
   readonly learners: Map<number, number>
 }
@@ -73,13 +73,8 @@ function membersOf({ instance, input }: MemberEvent): readonly number[] {
 }
 
 const newServer = (sid: number): Server => ({
+  ...plainServer(String(sid), 'down'),
   sid,
-  role: 'down',
-  leader: null,
-  vote: null,
-  epoch: 0,
-  isServing: false,
-  log: [],
   machine: 'server',
   state: 'down',
   learners: new Map(),
@@ -92,6 +87,7 @@ function take(
   writes: Map<unknown, string>,
 ): void {
   const { type } = input
+  const sent = (vars?.['sent'] ?? []) as readonly Fields[]
   if (subsystem === 'election') {
     const { vote } = (vars ?? {}) as { readonly vote?: { readonly leader: number } }
     const isLooking = after.startsWith('looking')
@@ -116,9 +112,9 @@ function take(
   if (input.type === 'LEADERINFO' || input.type === 'NEWLEADER') server.epoch = input.epoch
   if (type === 'BEGIN') server.learners.clear()
   if ('sid' in input) server.learners.set(input.learner, input.sid)
-  for (const each of (vars?.['sent'] ?? []) as readonly Fields[])
+  for (const each of sent)
     if (each['type'] === 'LEADERINFO' || each['type'] === 'NEWLEADER') server.epoch = each['epoch'] as number
-  const proposed: readonly Fields[] = [input, ...((vars?.['sent'] ?? []) as readonly Fields[])].filter(
+  const proposed: readonly Fields[] = [input, ...sent].filter(
     (each) => each['type'] === 'PROPOSAL' || informs.includes(each['type']),
   )
   for (const each of proposed) {
@@ -129,7 +125,7 @@ function take(
       server.log = [...server.log.slice(-kept), { write, isOnDisk: false, isApplied: informs.includes(type) }]
   }
   // A leader applies the writes for which it sends a COMMIT.
-  const told = ((vars?.['sent'] ?? []) as readonly Fields[]).find((each) => commits.includes(each['type']))
+  const told = sent.find((each) => commits.includes(each['type']))
   const write = writeOf(told ?? input, writes)
   if (write === '') return
   const upTo = server.log.findIndex((entry) => entry.write === write)
@@ -159,16 +155,9 @@ function frameOf(
     rules: [],
     actor: actor === null ? null : `server ${actor}`,
     picture: {
-      servers: all.map(({ sid, role, vote, epoch, isServing, log, machine, state, leader }) => ({
-        role,
-        vote,
-        epoch,
-        isServing,
-        log,
-        machine,
-        state,
-        name: String(sid),
-        leader: leader === null ? null : all.findIndex((each) => each.sid === leader),
+      servers: all.map((server) => ({
+        ...server,
+        leader: server.leader === null ? null : all.findIndex(({ sid }) => sid === server.leader),
       })),
       clients: [],
       cut: [],
@@ -216,7 +205,7 @@ class Flights {
       from: `server ${this.sids.indexOf(from)}`,
       to: `server ${this.sids.indexOf(to)}`,
       label: labelOf(fields, writes),
-      kind: kindOf(fields),
+      kind: 'vote' in fields ? 'vote' : kindOfPacket(String(fields['type'])),
       sentAt: at,
       endsAt: at + maxPause,
     })
@@ -238,24 +227,6 @@ function labelOf(fields: Fields, writes: ReadonlyMap<unknown, string>): string {
   return `${String(fields['type'])}${epoch} ${writeOf(fields, writes)}`.trimEnd()
 }
 
-function kindOf(fields: Fields): MessageKind {
-  if ('vote' in fields) return 'vote'
-  const kinds: Readonly<Record<string, MessageKind>> = {
-    PROPOSAL: 'write',
-    INFORM: 'write',
-    INFORMANDACTIVATE: 'write',
-    REQUEST: 'write',
-    ACK: 'ack',
-    COMMIT: 'commit',
-    COMMITANDACTIVATE: 'commit',
-    DIFF: 'sync',
-    TRUNC: 'sync',
-    SNAP: 'sync',
-    UPTODATE: 'sync',
-  }
-  return kinds[String(fields['type'])] ?? 'epoch'
-}
-
 /**
  * Explains a recorded step of a server in one sentence; null for routine steps.
  * @param write the step's write, if any
@@ -269,7 +240,9 @@ function sentenceOf(
   if (subsystem === 'election') return ofElection(server, input, before, after)
   if (input.type === 'COMMIT' && after.startsWith('synchronization'))
     return `${server} is told to apply write ${write} before it serves clients.`
-  return subsystem === 'leader' ? ofLeader(server, input, write) : ofLearner(server, input, write)
+  if (input.type === 'FOLLOWERINFO') return `Server ${input.sid} connects to its leader, server ${sid}.`
+  if (input.type === 'LEADERINFO') return `${server} is offered epoch ${input.epoch}.`
+  return (subsystem === 'leader' ? ofLeader : ofLearner)(server, write)[input.type] ?? null
 }
 
 function ofElection(server: string, input: ElectionInput, before = '', after: string): string | null {
@@ -292,54 +265,25 @@ function ofElection(server: string, input: ElectionInput, before = '', after: st
   }
 }
 
-function ofLeader(server: string, input: LeaderInput, write: string): string | null {
-  switch (input.type) {
-    case 'FOLLOWERINFO':
-      return `Server ${input.sid} connects to its leader, ${server.toLowerCase()}.`
-    case 'ACKEPOCH':
-      return 'A follower accepts the new epoch.'
-    case 'PROPOSE':
-      return `${server} proposes a write to its followers.`
-    case 'LOGGED':
-      return `${server} has write ${write} on disk.`
-    case 'ACK':
-      return `A follower acknowledges ${write === '' ? 'that it has everything' : `write ${write}`}.`
-    case 'CLOSED':
-      return `${server} loses the connection to a follower.`
-    case 'GIVE_UP':
-      return `${server} has no quorum and stops leading.`
-    default:
-      return null
-  }
-}
+const ofLeader = (server: string, write: string): Readonly<Record<string, string>> => ({
+  ACKEPOCH: 'A follower accepts the new epoch.',
+  PROPOSE: `${server} proposes a write to its followers.`,
+  LOGGED: `${server} has write ${write} on disk.`,
+  ACK: `A follower acknowledges ${write === '' ? 'that it has everything' : `write ${write}`}.`,
+  CLOSED: `${server} loses the connection to a follower.`,
+  GIVE_UP: `${server} has no quorum and stops leading.`,
+})
 
-function ofLearner(server: string, input: LearnerInput, write: string): string | null {
-  switch (input.type) {
-    case 'LEADERINFO':
-      return `${server} is offered epoch ${input.epoch}.`
-    case 'DIFF':
-      return `${server} gets the writes that it lacks.`
-    case 'TRUNC':
-      return `${server} must truncate its log.`
-    case 'SNAP':
-      return `${server} gets a copy of the entire tree.`
-    case 'NEWLEADER':
-      return `${server} has received everything, and writes it to disk.`
-    case 'UPTODATE':
-      return `${server} is up to date and serves clients.`
-    case 'PROPOSAL':
-      return `${server} receives write ${write}.`
-    case 'LOGGED':
-      return `${server} has write ${write} on disk, and acknowledges it.`
-    case 'COMMIT':
-      return `${server} applies write ${write}: its clients can read it.`
-    case 'COMMITANDACTIVATE':
-      return `${server} applies write ${write}, which changes the servers of the ensemble.`
-    case 'CLOSED':
-      return `${server} loses the connection to its leader.`
-    case 'GIVE_UP':
-      return `${server} leaves its leader.`
-    default:
-      return null
-  }
-}
+const ofLearner: typeof ofLeader = (server, write) => ({
+  DIFF: `${server} gets the writes that it lacks.`,
+  TRUNC: `${server} must truncate its log.`,
+  SNAP: `${server} gets a copy of the entire tree.`,
+  NEWLEADER: `${server} has received everything, and writes it to disk.`,
+  UPTODATE: `${server} is up to date and serves clients.`,
+  PROPOSAL: `${server} receives write ${write}.`,
+  LOGGED: `${server} has write ${write} on disk, and acknowledges it.`,
+  COMMIT: `${server} applies write ${write}: its clients can read it.`,
+  COMMITANDACTIVATE: `${server} applies write ${write}, which changes the servers of the ensemble.`,
+  CLOSED: `${server} loses the connection to its leader.`,
+  GIVE_UP: `${server} leaves its leader.`,
+})

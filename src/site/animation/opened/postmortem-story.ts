@@ -2,28 +2,21 @@
 import type { Epoch, Moment, Report } from '../../../postmortem/report.js'
 import { utcTime } from '../../../base/text/utc-time.js'
 import type { Scene, Story } from '../chapters/chapter.js'
-import type { Frame, ServerPicture } from '../picture.js'
+import { type Frame, type ServerPicture, plainServer } from '../picture.js'
 import { RecordedAnimation } from './recorded-animation.js'
+import { capitalize } from '../../../base/text/capitalize.js'
 
 /** Seconds between two moments. */
 const gap = 1.5
 /** The epochs that an animation has: those around the first fault, or the last ones. */
 const maxEpochs = 6
 
-export const isPostmortem = (text: string): boolean => /^\s*\{\s*"format":\s*"zoospec-postmortem\//.test(text)
-
 export function postmortemStory(text: string): Story {
   const report = JSON.parse(text) as Report
   const { epochs, servers, sentence } = report
   const names = servers.map(({ name }) => name)
-  let pictures = names.map((name): ServerPicture => ({
-    name,
-    role: 'looking',
-    leader: null,
-    vote: null,
-    epoch: 0,
-    isServing: false,
-    log: [],
+  let pictures = names.map((name) => ({
+    ...plainServer(name, 'looking'),
     machine: 'election',
     state: 'looking',
   }))
@@ -75,15 +68,14 @@ export function postmortemStory(text: string): Story {
   mark(damaged)
   show(cause === undefined ? '' : asSentence(cause.trace), null, cause !== undefined)
   // The animation opens with its last picture, which the first epoch replaces at once.
-  frames.splice(0, 1, { ...frames.at(-1)!, at: 0 }, { ...frames[0]!, at: 0.0005 })
+  frames.splice(0, 1, { ...frames.at(-1)!, at: 0 }, { ...frames[0]!, at: 0.01 })
   return {
     maker: new RecordedAnimation({ frames, flights: [] }),
     scenes: [{ from: 0, ...finding }, ...scenes],
-    isReport: true,
   }
 }
 
-const asSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+const asSentence = (text: string): string => `${capitalize(text)}.`
 
 /**
  * The servers to draw as damaged. Doubtful causes, lost writes and open choices don't count: those servers may have the only good

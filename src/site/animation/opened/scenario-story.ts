@@ -10,6 +10,7 @@ import { narrate } from '../ensemble/narrate.js'
 import type { Flight, Frame } from '../picture.js'
 import { animationOfSteps } from './steps-animation.js'
 import { RecordedAnimation } from './recorded-animation.js'
+import { capitalize } from '../../../base/text/capitalize.js'
 
 /** Throws an Error for an invalid file. */
 export function scenarioStory(text: string, file: string): Story {
@@ -69,7 +70,7 @@ const isReconfig = (action: EnsembleAction): boolean =>
 /** `scenario.ensemble.late-follower.txt` is called `Late follower`. */
 function titleOf(file: string): string {
   const words = file.replace(/^scenario\.[a-z]+\.|\.txt$/g, '').replaceAll('-', ' ')
-  return words.charAt(0).toUpperCase() + words.slice(1)
+  return capitalize(words)
 }
 
 /** Captions for the environment's actions in the election model, other than start and crash. `led`: the server was leading. */

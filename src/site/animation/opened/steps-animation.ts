@@ -1,8 +1,9 @@
 /** The generic animation for models without one of their own: shows each step's processes, messages and changed variables. */
 import type { Counterexample, PathStep } from '../../../check/model/counterexample.js'
 import { formatValue } from '../../../base/text/changed-part.js'
-import type { Flight, Frame, Picture, Place } from '../picture.js'
+import { type Flight, type Frame, type Picture, type Place, plainServer } from '../picture.js'
 import { RecordedAnimation } from './recorded-animation.js'
+import { capitalize } from '../../../base/text/capitalize.js'
 
 const travel = 1
 const pause = 1.6
@@ -18,17 +19,7 @@ export function animationOfSteps({
     return clients.includes(name) ? `client ${clients.indexOf(name)}` : `server ${others.indexOf(name)}`
   }
   const draw = (facts: readonly string[]): Picture => ({
-    servers: others.map((name) => ({
-      name,
-      role: 'following',
-      leader: null,
-      vote: null,
-      epoch: 0,
-      isServing: true,
-      log: [],
-      machine: 'model',
-      state: '',
-    })),
+    servers: others.map((name) => plainServer(name, 'following', true)),
     // In a row of their own, where the messages go.
     clients: clients.map((name) => ({
       name,
@@ -49,7 +40,7 @@ export function animationOfSteps({
     follow(step, moment, flights, placeOf)
     frames.push({
       at: moment,
-      text: `${step.text.charAt(0).toUpperCase()}${step.text.slice(1)}.`,
+      text: `${capitalize(step.text)}.`,
       rules: step.rules,
       actor: step.process === undefined ? null : placeOf(step.process),
       picture: draw(changesOf(step)),

@@ -1,6 +1,8 @@
-/** Writes the last caption of `counterexample-story.ts`: the violation's consequence for clients. It verifies each claim by running the model further. */
-import { type Animator, settle } from '../animator.js'
+/** Writes the last caption of `counterexample-story.ts`: the violation's consequence for clients. It tries each claim in a `Player`, as a reader would. */
+import type { Animator } from '../animator.js'
 import type { Picture, ServerPicture } from '../picture.js'
+import { Player } from '../player.js'
+import { serversOf } from '../ensemble/tell-passage.js'
 
 const tellers: Readonly<Record<string, (maker: Animator) => string | null>> = {
   'BROADCAST-74': tellDifferentData,
@@ -18,19 +20,19 @@ export const tellEnding = (rule: string, maker: Animator): string | null => tell
 
 const lastOf = ({ animation }: Animator): Picture => animation.frames.at(-1)!.picture
 
-/** Commands that are given at once, or chosen from the picture. The servers then continue by themselves. */
-type Phase = readonly string[] | ((picture: Picture) => readonly string[])
-
-/** Continues a copy of the animation. Commands that aren't possible are left out. @returns null if a step of the variant throws */
-function play(maker: Animator, ...phases: readonly Phase[]): Picture | null {
-  const copy = maker.upTo(maker.end)
+/**
+ * Gives the commands of each phase, and waits for the servers after it. Commands that aren't possible are left out.
+ * @returns null if a step of the variant throws
+ */
+function play(maker: Animator, ...phases: readonly (readonly string[])[]): Picture | null {
+  const player = new Player({ maker, scenes: [{ from: 0, title: '', text: '' }] })
   try {
     for (const phase of phases) {
-      for (const command of typeof phase === 'function' ? phase(lastOf(copy)) : phase)
-        if (copy.doable().some((each) => each.command === command)) copy.do(command)
-      settle(copy, 60)
+      player.seek(Infinity)
+      for (const command of phase)
+        if (player.doable().some((each) => each.command === command)) player.do(command)
     }
-    return lastOf(copy)
+    return player.frames.at(-1)!.picture
   } catch {
     return null
   }
@@ -62,11 +64,16 @@ function describeUnderReplicatedWrite(maker: Animator): string | null {
 
   const others = servers.filter((server) => !having.includes(server))
   const losesWrite = (crashed: readonly ServerPicture[]): boolean => {
-    const end = play(maker, [...toAll('crash', crashed), ...repairs(picture, others)], toAll('start', having))
-    return end?.servers.every((server) => server.isServing && !has(server, write)) === true
+    const commands = [...toAll('crash', crashed), ...repairs(picture, others)]
+    // A reader may be quick or slow between two commands.
+    return [[commands], commands.map((command) => [command])].every((phases) =>
+      play(maker, ...phases, toAll('start', having))?.servers.every(
+        (server) => server.isServing && !has(server, write),
+      ),
+    )
   }
-  // The fewest crashes first. A server that has the write in memory may still log it.
-  const running = servers.filter(({ role }) => role !== 'down')
+  // The fewest crashes first. A server that has the write in memory may still log it, so it crashes before the others.
+  const running = [...others, ...having].filter(({ role }) => role !== 'down')
   const crashed = [
     [],
     running.filter((server) => having.includes(server)),
@@ -74,8 +81,10 @@ function describeUnderReplicatedWrite(maker: Animator): string | null {
     running,
   ].find(losesWrite)
   if (crashed === undefined) return fact
-  const first =
-    crashed.length === 0 ? '' : `${named(crashed)} ${crashed.length === 1 ? 'crashes' : 'crash'} now, and `
+  const order = crashed.map(({ name }, at) =>
+    at === 0 ? `server ${name} crashes now, ` : `then server ${name}, `,
+  )
+  const first = crashed.length === 0 ? '' : `${order.join('')}and `
   const back = having.some((server) => server.role === 'down' || crashed.includes(server))
     ? `the others recover before ${named(having)} ${having.length === 1 ? 'restarts' : 'restart'}`
     : 'all servers run and reach each other'
@@ -101,7 +110,7 @@ function tellGap(maker: Animator): string | null {
 }
 
 function tellDifferentData(maker: Animator): string | null {
-  const serving = play(maker, repairs)?.servers.filter(({ isServing }) => isServing) ?? []
+  const serving = play(maker, repairs(lastOf(maker)))?.servers.filter(({ isServing }) => isServing) ?? []
   const data = serving.map(({ log }) =>
     log.flatMap(({ write, isApplied }) => (isApplied ? write : [])).join(),
   )
@@ -132,9 +141,4 @@ const has = ({ log }: ServerPicture, write: string): boolean => log.some((entry)
 const hasOnDisk = ({ log }: ServerPicture, write: string): boolean =>
   log.some((entry) => entry.write === write && entry.isOnDisk)
 
-function named(servers: readonly ServerPicture[]): string {
-  const names = servers.map(({ name }) => name)
-  return names.length === 1
-    ? `server ${names[0]}`
-    : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-}
+const named = (servers: readonly ServerPicture[]): string => serversOf(servers.map(({ name }) => name))

@@ -6,6 +6,7 @@ import type { Animation, Flight, Frame, ClientMood, ClientPicture, Picture } fro
 import type { PicturedClient, RecipePicture } from '../../../check/model/recipe-picture.js'
 import { drawServer } from '../clients/clients-picture.js'
 import { ServingServers } from '../clients/serving-servers.js'
+import { capitalize } from '../../../base/text/capitalize.js'
 
 /** Seconds of the animation between two steps. */
 const pause = 1.8
@@ -93,7 +94,7 @@ export class RecipeAnimation implements Animator {
     if (this.isOnStage) this.flights.push(...exchanged(picture, at, this.flights.length))
     this.frames.push({
       at,
-      text: `${text.charAt(0).toUpperCase()}${text.slice(1)}.${outcome}`,
+      text: `${capitalize(text)}.${outcome}`,
       rules,
       actor: process === undefined ? null : `client ${process}`,
       picture: this.draw({ before, action }),

@@ -1,7 +1,6 @@
 /** Starts the page of a running server. */
 import { render } from 'preact'
 import { ServerPage } from './server-page.js'
+import { emptied } from '../dom.js'
 
-const place = document.getElementById('server')!
-place.replaceChildren()
-render(<ServerPage />, place)
+render(<ServerPage />, emptied('#server'))

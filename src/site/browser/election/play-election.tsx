@@ -3,8 +3,7 @@ import { render } from 'preact'
 import { isValue, type ShownPart, type ShownState, type ShownValue } from '../../../check/model/shown.js'
 import { PathPanes, type Position, usePosition } from '../explorer/path-panes.js'
 import { StateView } from '../explorer/state-view.js'
-import { chooseAll, cutAt, startOf, type WalkedPath } from '../explorer/walked-path.js'
-import { onOtherAddress } from '../kept-addresses.js'
+import { chooseAll, cutAt, startOf, type WalkedPath, within } from '../explorer/walked-path.js'
 import { CandidatesForm } from './candidates-form.js'
 import {
   type Candidate,
@@ -15,6 +14,7 @@ import {
   writeCandidates,
 } from './election-setup.js'
 import { doTo, runElection } from './run-election.js'
+import { emptied } from '../dom.js'
 
 interface ElectionPosition extends Position {
   readonly candidates: readonly Candidate[]
@@ -26,12 +26,14 @@ function playedAt(hash: string): ElectionPosition {
   const candidates = readCandidates(fields.get('zxids') ?? '0.0.0')
   const choices = (fields.get('path') ?? '').split('.').filter((text) => /^\d+$/.test(text))
   const walked = chooseAll(startOf(electionOf(candidates)), choices.map(Number))
-  return { candidates, walked, at: walked.steps.length, about: null }
+  const at = within(walked, Number(/^\d+$/.exec(fields.get('at') ?? '')?.[0] ?? Infinity))
+  return { candidates, walked, at, about: null }
 }
 
-function writeAddress({ candidates, walked: { choices } }: ElectionPosition): string {
+function writeAddress({ candidates, walked: { choices }, at }: ElectionPosition): string {
   const fields = new URLSearchParams({ zxids: writeCandidates(candidates) })
   if (choices.length > 0) fields.set('path', choices.join('.'))
+  if (at !== choices.length) fields.set('at', String(at))
   return `#${fields.toString()}`
 }
 
@@ -65,9 +67,12 @@ function ElectionPage({ first }: { first: ElectionPosition }) {
             min={1}
             max={limits.servers}
             value={candidates.length}
-            onChange={({ currentTarget: { valueAsNumber: count } }) => {
-              if (count >= 1 && count <= limits.servers)
-                begin(Array.from({ length: count }, (_, server) => candidates[server] ?? having(0)))
+            required
+            onChange={({ currentTarget: field }) => {
+              if (field.reportValidity())
+                begin(
+                  Array.from({ length: field.valueAsNumber }, (_, server) => candidates[server] ?? having(0)),
+                )
             }}
           />
         </label>
@@ -162,7 +167,4 @@ function playExample({ candidates, done }: Example): WalkedPath {
   )
 }
 
-const box = document.querySelector<HTMLElement>('#explorer')!
-box.replaceChildren()
-render(<ElectionPage first={playedAt(location.hash)} />, box)
-onOtherAddress(() => location.reload())
+render(<ElectionPage first={playedAt(location.hash)} />, emptied())

@@ -6,12 +6,15 @@ import { brokenIn, thrown } from '../../../check/model/findings.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { counterexampleFrom } from '../../../check/replay/model-walk.js'
 import { openingOf } from '../../../check/replay/opening.js'
+import { describeRequest } from '../../../check/report/bounds-in-words.js'
+import { canonical } from '../../../check/values/canonical.js'
 import { phraseState } from '../../run/model-phrases.js'
 import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
 import { type Address, readAddress, writeAddress } from './address.js'
 import { MachineView } from './machine-view.js'
 import { type OpenedFile, openText } from './open-file.js'
+import { setupOf } from './own-variant.js'
 import { PathPanes, type Position, usePosition } from './path-panes.js'
 import { RuleLinks } from './rule-links.js'
 import { SetupAbout, SetupForm } from './setup-form.js'
@@ -30,6 +33,7 @@ import {
   type AllowedStep,
   follow,
 } from './walked-path.js'
+import { download } from '../dom.js'
 
 export interface PageState extends Position {
   readonly setup: Setup
@@ -109,7 +113,12 @@ export function ExplorerPage({ first }: { first: PageState }) {
         hint="No steps yet. Choose the first one."
         extend={(next) => setShown({ setup, walked: next, at: next.steps.length, remark: null })}
         pathButton={
-          <button onClick={() => savePath(setup, walked)} disabled={steps.length === 0}>
+          <button
+            onClick={() =>
+              download(`${setup.model}-path.txt`, 'text/plain', scenarioOf(setup, cutAt(walked, at)))
+            }
+            disabled={at === 0}
+          >
             Save
           </button>
         }
@@ -186,13 +195,19 @@ function BesideView({ beside, go }: { beside: SpecComparison; go: (step: number)
 /** Runs the checker within the bounds, and opens the counterexample that it finds. */
 function CheckPanel({ setup, show }: { setup: Setup; show: (found: Counterexample) => void }) {
   const { answer, isRunning, start, stop } = useCheck(setup, show)
+  // A variant's own bounds are those at which its change matters, so a pass with others says little.
+  const own = setupOf(setup.variant ?? '')
+  const doubt = own !== null && canonical(own) !== canonical(setup) ? describeRequest(requestOf(own)) : null
+  const holds = answer?.verdict === 'holds'
   return (
     <div class="check" role="status">
       <button onClick={isRunning ? stop : start}>{isRunning ? 'Stop' : 'Check every state'}</button>{' '}
       {answer !== null && (
-        <span class={`verdict ${answer.verdict ?? ''}`}>
-          {answer.verdict ?? 'checking'}:{' '}
-          {answer.why ?? `${answer.distinct.toLocaleString('en')} states, depth ${answer.depth}`}
+        <span class={`verdict ${holds && doubt ? '' : (answer.verdict ?? '')}`}>
+          {answer.verdict ?? 'checking'}: {describeRequest(requestOf(setup))};{' '}
+          {answer.why ?? `${holds ? 'all ' : ''}${answer.distinct.toLocaleString('en')} states`}
+          {holds &&
+            ` within these bounds. Not checked: ${doubt ? `the variant’s own, ${doubt}` : 'larger bounds'}.`}
           {answer.verdict === 'not exercised' && '; the change makes no difference in any of them'}
         </span>
       )}
@@ -272,6 +287,7 @@ function besideSpec(setup: Setup, { model, states, steps }: WalkedPath): SpecCom
   }
 }
 
+/** A path as a scenario for `zoospec replay`. */
 function scenarioOf(setup: Setup, { model, states, steps }: WalkedPath): string {
   const [violation] = brokenIn(model, states.at(-1))
   if (model.forReaders !== undefined) {
@@ -295,13 +311,4 @@ function scenarioOf(setup: Setup, { model, states, steps }: WalkedPath): string 
     end: model.show(states.at(-1)),
   }
   return writeScenario(counterexample)
-}
-
-/** Saves a path as a scenario for `zoospec replay`. */
-function savePath(setup: Setup, path: WalkedPath): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([scenarioOf(setup, path)], { type: 'text/plain' }))
-  link.download = `${setup.model}-path.txt`
-  link.click()
-  URL.revokeObjectURL(link.href)
 }

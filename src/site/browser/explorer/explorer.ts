@@ -1,4 +1,7 @@
 /** The entry script of the explorer page: lazily loads the tab that the URL names. */
+import { onOtherAddress } from '../kept-addresses.js'
+import { element, emptied } from '../dom.js'
+
 const tabs = new Map<string, () => Promise<unknown>>([
   ['', () => import('./explore-model.js')],
   ['play-election', () => import('../election/play-election.js')],
@@ -12,4 +15,8 @@ const tabIn = ({ search }: { readonly search: string }): string =>
 const shown = tabs.has(tabIn(location)) ? tabIn(location) : ''
 for (const link of document.querySelectorAll<HTMLAnchorElement>('.explorer-tabs a'))
   if (tabIn(link) === shown) link.setAttribute('aria-current', 'page')
-void tabs.get(shown)!()
+onOtherAddress(() => location.reload())
+tabs.get(shown)!().catch(({ message }: Error) => {
+  const remark = element('p', { className: 'remark', role: 'alert' }, `This can't be opened: ${message}`)
+  emptied().append(element('h1', {}, 'Explore'), remark)
+})

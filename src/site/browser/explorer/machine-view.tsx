@@ -2,6 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { stateId } from '../../../diagram/full/diagram-marks.js'
 import { clientsIn, findTaken, type RunningMachine, runningIn } from '../../run/model-diagrams.js'
+import { reveal } from '../dom.js'
 import { enlarge } from '../enlarge-drawing.js'
 import { lightUp, useFullDiagram } from '../lit-diagram.js'
 import { pictureAt, type WalkedPath } from './walked-path.js'
@@ -58,17 +59,6 @@ function machinesAt(path: WalkedPath, at: number) {
   return { running, actor, taken: moved.length > 1 ? [] : taken.flatMap(({ id }) => id ?? []) }
 }
 
-/** Scrolls only the frame: the page stays where it is. */
-function centerLit(frame: HTMLElement): void {
-  const inner = frame.querySelector('.is-current')?.getBoundingClientRect()
-  if (inner === undefined) return
-  const outer = frame.getBoundingClientRect()
-  frame.scrollBy(
-    inner.left - outer.left - (outer.width - inner.width) / 2,
-    inner.top - outer.top - (outer.height - inner.height) / 2,
-  )
-}
-
 export function MachineDiagram({
   name,
   machine,
@@ -84,7 +74,7 @@ export function MachineDiagram({
       states.map((path) => stateId(machine, path)),
       taken,
     )
-    centerLit(holder.current!)
+    reveal(holder.current, fullDiagram.querySelector('.is-current'))
   }, [fullDiagram, machine, states.join(), taken.join()])
   return (
     <figure class="lit">

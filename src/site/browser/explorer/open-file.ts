@@ -2,6 +2,7 @@
 import { readJson } from '../../../check/files/counterexample-json.js'
 import { readScenario } from '../../../check/files/counterexample-scenario.js'
 import type { Counterexample } from '../../../check/model/counterexample.js'
+import { detectKind } from '../../file-kind.js'
 import { loadRecipe } from './own-recipe.js'
 import { modelOf, type Setup, usualSetup } from './setup.js'
 import { nameOf, variants } from './shipped-variants.js'
@@ -15,8 +16,10 @@ export interface OpenedFile {
   readonly remark: string | null
 }
 
-const readText = (text: string, name: string): Counterexample =>
-  text.trimStart().startsWith('{') ? readJson(text, name) : readScenario(text, name)
+function readText(text: string, name: string): Counterexample {
+  detectKind(text, name, 'counterexample')
+  return text.trimStart().startsWith('{') ? readJson(text, name) : readScenario(text, name)
+}
 
 /** Opens a file that the server has, with the recipe that it names. */
 export async function openServed(text: string, name: string): Promise<OpenedFile> {
@@ -41,7 +44,7 @@ export function openText(text: string, name: string): OpenedFile {
     steps.map(({ action }) => action),
   )
   const remark = !isKnown
-    ? `The page doesn't have the variant ${id}, so these steps are taken on the unchanged spec.`
+    ? `The page doesn't have the variant ${request.variant}, so these steps are taken on the unchanged spec.`
     : walked.steps.length < steps.length
       ? `${id === null ? 'The spec' : `The variant ${id}`} allows ${walked.steps.length} of the ${steps.length} steps.`
       : null

@@ -3,18 +3,13 @@ import { spaceOfModel } from '../../../check/systems/recipes/recipe-space.js'
 import { procedures, procedureSpace } from '../../../check/systems/lists/procedure-space.js'
 import { ownBoundOptions, ownRecipeModel } from '../../../check/systems/recipes/own-recipe.js'
 import { addSystem, systemNamed } from '../../../check/systems/systems-table.js'
+import { importOwn } from './own-variant.js'
 import { isFile } from './shipped-variants.js'
 
 /** Registers the user's file as a model. Does nothing for a built-in model, or if the web server has no such module. */
 export async function loadRecipe(name: string | null): Promise<void> {
   if (name === null || !isFile(name) || systemNamed(name) !== undefined) return
-  const module = new URL('modules/own.js', location.href).href
-  if (!(await fetch(module)).ok) return
-  const { file, recipe, procedure } = (await import(module)) as {
-    readonly file: string
-    readonly recipe?: unknown
-    readonly procedure?: string
-  }
+  const { file, recipe, procedure } = await importOwn<{ recipe: unknown; procedure: string }>()
   if (procedure !== undefined)
     addSystem({
       name: file,

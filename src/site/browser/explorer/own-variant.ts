@@ -8,10 +8,14 @@ import { isFile, variants } from './shipped-variants.js'
 /** Registers the user's variant by its file name. Does nothing for a built-in one, or if the web server has no such module. */
 export async function loadVariant(name: string | null): Promise<void> {
   if (name === null || !isFile(name) || variants.has(name)) return
+  const { file, variant } = await importOwn<{ variant: Variant }>()
+  if (variant !== undefined) variants.set(file, variant)
+}
+
+/** The exports of the user's module; none if the web server doesn't have one. */
+export async function importOwn<Exports>(): Promise<{ file: string } & Partial<Exports>> {
   const module = new URL('modules/own.js', location.href).href
-  if (!(await fetch(module)).ok) return
-  const { file, variant } = (await import(module)) as { readonly file: string; readonly variant: Variant }
-  variants.set(file, variant)
+  return (await fetch(module)).ok ? import(module) : ({} as never)
 }
 
 /** The explorer's setup for a variant: its declared bounds, and a model that runs the machines it changes. Null if unknown. */

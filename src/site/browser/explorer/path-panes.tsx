@@ -9,8 +9,7 @@ import { phraseState } from '../../run/model-phrases.js'
 import { keepAddress, onWayBack } from '../kept-addresses.js'
 import { AllowedList } from './allowed-list.js'
 import { useArrowKeys } from './arrow-keys.js'
-import { Drawing } from './drawing.js'
-import { revealCurrent } from './reveal-current.js'
+import { reveal } from '../dom.js'
 import { marks } from '../step-marks.js'
 import { RuleLinks } from './rule-links.js'
 import { allowedAfter, choose, cutAt, type WalkedPath, within } from './walked-path.js'
@@ -55,6 +54,7 @@ interface PanesProps extends Position {
 
 export function PathPanes({ walked, at, opening = null, violation = null, go, extend, ...page }: PanesProps) {
   const { steps } = walked
+  const [isDrawn, setDrawn] = useState(false)
   const here = useMemo(() => cutAt(walked, at), [walked, at])
   const allowedSteps = useMemo(() => allowedAfter(here), [here])
   const possible = allowedSteps.filter(({ isFailure }) => isFailure !== true)
@@ -106,16 +106,16 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
           <PathView walked={walked} at={at} opening={opening} go={go} />
         </section>
       </div>
-      <Drawing
-        title="Sequence diagram"
-        draw={() => (
+      <details class="drawing" onToggle={(event) => setDrawn(event.currentTarget.open)}>
+        <summary>Sequence diagram</summary>
+        {isDrawn && (
           <SequenceView
             walked={walked}
             violation={at === steps.length ? violation : null}
             opening={opening}
           />
         )}
-      />
+      </details>
     </>
   )
 }
@@ -133,7 +133,7 @@ function PathView({ walked, at, opening, go }: PathProps) {
   const isWithin = opening !== null && at > 0 && at < opening.steps
   const hidden = isOpen || isWithin || opening === null ? 0 : opening.steps
   const list = useRef<HTMLOListElement>(null)
-  useLayoutEffect(() => revealCurrent(list.current), [at, walked, isOpen])
+  useLayoutEffect(() => reveal(list.current), [at, walked, isOpen])
   const step = (number: number) => ({
     'aria-current': at === number ? ('step' as const) : undefined,
     onClick: () => go(number),

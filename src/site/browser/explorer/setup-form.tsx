@@ -1,6 +1,7 @@
 /** The form for the model, its bounds and a variant. */
 import { systems } from '../../../check/systems/systems-table.js'
 import type { ModelOption } from '../../../check/model/model-options.js'
+import { setupOf } from './own-variant.js'
 import { type Setup, systemOf, usualSetup, variantsOf } from './setup.js'
 import { variants } from './shipped-variants.js'
 
@@ -22,7 +23,7 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
         variant{' '}
         <select
           value={setup.variant ?? ''}
-          onChange={(event) => change({ ...setup, variant: event.currentTarget.value || null })}
+          onChange={(event) => change(setupOf(event.currentTarget.value) ?? { ...setup, variant: null })}
         >
           <option value="">the unchanged spec</option>
           {variantsOf(setup.model).map((id) => (
@@ -95,9 +96,8 @@ function BoundField({ name, bound: { about, min = 0, max = 99 }, value, change }
             min={min}
             max={max}
             value={value}
-            onChange={({ currentTarget: { valueAsNumber: given } }) =>
-              change(Math.max(min, Math.min(Math.trunc(given) || min, max)))
-            }
+            required
+            onChange={({ currentTarget: field }) => field.reportValidity() && change(field.valueAsNumber)}
           />
         )}{' '}
         {name}

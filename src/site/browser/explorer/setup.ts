@@ -12,8 +12,14 @@ export interface Setup {
   readonly variant: string | null
 }
 
-/** The registry entry that builds a model from its bounds (limits such as the number of crashes); the first for unknown names. */
-export const systemOf = (model: string): System => systemNamed(model) ?? systems[0]!
+/** The registry entry that builds a model from its bounds (limits such as the number of crashes). Throws an Error for an unknown name. */
+export function systemOf(model: string): System {
+  const system = systemNamed(model)
+  if (system !== undefined) return system
+  throw new Error(
+    `there is no model "${model}"; expected one of ${systems.map(({ name }) => name).join(', ')}`,
+  )
+}
 
 export function usualSetup(model: string): Setup {
   const { name, bounds } = systemOf(model)

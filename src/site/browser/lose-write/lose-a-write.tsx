@@ -1,27 +1,31 @@
 /** The page that searches for a way to lose a write. `#variant=ID` switches on a bug. */
 import { render } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Counterexample } from '../../../check/model/counterexample.js'
 import { counterexampleStory } from '../../animation/opened/counterexample-story.js'
-import { Player } from '../../animation/player.js'
+import type { Player } from '../../animation/player.js'
 import type { CheckAnswer } from '../explorer/check-request.js'
 import { variants } from '../explorer/shipped-variants.js'
 import { useCheck } from '../explorer/use-check.js'
-import { onOtherAddress } from '../kept-addresses.js'
+import { playerAt } from '../../animation/player-address.js'
 import { WatchPage } from '../watch/watch-page.js'
 import { oldBugs, setupWith } from './old-bugs.js'
+import { emptied } from '../dom.js'
 
 /** Searches for a way to lose a write, with and without an old bug, and plays the shortest one. */
 function LoseWritePage({ first }: { readonly first: string | null }) {
   const [variant, setVariant] = useState(first)
   const [player, setPlayer] = useState<Player | null>(null)
   const play = (found: Counterexample): void => {
-    const shown = new Player(counterexampleStory(found, variants.get(variant ?? '')))
+    const fields = new URLSearchParams(location.hash.slice(1))
+    const shown = playerAt(counterexampleStory(found, variants.get(variant ?? '')), fields)
     // The animation begins where the client writes.
-    if (found.opening !== undefined) shown.toScene(1)
+    if (found.opening !== undefined && !fields.has('at')) shown.toScene(1)
     setPlayer(shown)
   }
   const { answer, isRunning, start, stop } = useCheck(setupWith(variant), play)
+  // The address of an animation has no steps, so the search must find them again.
+  useLayoutEffect(() => void (location.hash.includes('&at=') && start()), [])
   const choose = (chosen: string | null): void => {
     setVariant(chosen)
     setPlayer(null)
@@ -56,17 +60,7 @@ function LoseWritePage({ first }: { readonly first: string | null }) {
         {answer !== null && <Answer answer={answer} />}
       </p>
       {player !== null && (
-        <WatchPage
-          key={variant}
-          player={player}
-          following={null}
-          keep={() => {}}
-          restart={() => {
-            const again = new Player(player.story)
-            again.toScene(player.scene)
-            setPlayer(again)
-          }}
-        />
+        <WatchPage key={variant} player={player} following={null} source={{ variant: variant! }} />
       )}
     </>
   )
@@ -91,9 +85,6 @@ function Answer({ answer: { verdict, distinct, why, found } }: { readonly answer
   return <span class="verdict">Stopped after {count} situations, without a loss.</span>
 }
 
-const box = document.querySelector<HTMLElement>('#explorer')!
 const asked = new URLSearchParams(location.hash.slice(1)).get('variant')
 const first = oldBugs.find(({ variant }) => variant === asked)?.variant ?? null
-box.replaceChildren()
-render(<LoseWritePage first={first} />, box)
-onOtherAddress(() => location.reload())
+render(<LoseWritePage first={first} />, emptied())

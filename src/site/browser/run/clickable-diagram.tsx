@@ -8,6 +8,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { isWithin } from '../../../diagram/view.js'
 import { clickOn } from '../../run/choices.js'
 import type { Move } from '../../run/moves.js'
+import { reveal } from '../dom.js'
 import { lightUp, phrasesIn, transitionsAt, useFullDiagram } from '../lit-diagram.js'
 
 /** `fit` shows the whole drawing. `legible` fits the frame's width, unless text gets too small. A number is a width in pixels. */
@@ -71,7 +72,7 @@ export function ClickableDiagram({
     const isStaying = last?.taken.every(({ target }) => target === undefined) === true
     const hasRegions = last !== undefined && lit.length > last.after.snapshots.length
     const phrase = isStaying || hasRegions ? fullDiagram.querySelector('.is-taken') : null
-    reveal(frame.current!, phrase ?? lit[last?.offer.to ?? 0]!)
+    reveal(frame.current, phrase ?? lit[last?.offer.to ?? 0], belowPixels)
   }, [fullDiagram, moves, zoom])
   useLayoutEffect(() => {
     if (note.current === null) return
@@ -165,15 +166,6 @@ function makeButtons(fullDiagram: SVGSVGElement): void {
 
 /** The room for the arrows below a state. */
 const belowPixels = 130
-
-/** Scrolls only the frame: the page stays where it is. */
-function reveal(frame: HTMLElement, state: Element): void {
-  const [inner, outer] = [state.getBoundingClientRect(), frame.getBoundingClientRect()]
-  if (inner.top < outer.top || inner.bottom + belowPixels > outer.bottom)
-    frame.scrollTop += inner.top - outer.top - outer.height / 4
-  if (inner.left < outer.left || inner.right > outer.right)
-    frame.scrollLeft += inner.left - outer.left - (outer.width - inner.width) / 2
-}
 
 /** Below the phrase if there is room, and within the visible part of the frame. */
 function placeNote(note: HTMLElement, phrase: Element, frame: HTMLElement): void {

@@ -6,7 +6,7 @@ import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
 import type { RunnableDiagram } from '../../run/runnable.js'
 import { Mark, RuleLink } from '../explorer/rule-links.js'
-import { pageOfRule } from '../follow-arrows.js'
+import { loadClause } from '../follow-arrows.js'
 import { marks } from '../step-marks.js'
 
 export function LastStep({
@@ -42,7 +42,10 @@ export function LastStep({
 function ClauseText({ id }: { id: string }) {
   const [html, setHtml] = useState('')
   useLayoutEffect(() => {
-    loadClause(id).then(setHtml, () => setHtml('Its text can’t be loaded.'))
+    loadClause(id).then(
+      ({ innerHTML }) => setHtml(innerHTML),
+      () => setHtml('Its text can’t be loaded.'),
+    )
   }, [])
   return (
     <div class="rule-text">
@@ -53,21 +56,4 @@ function ClauseText({ id }: { id: string }) {
       {!isOurs(marks[id]) && <Mark id={id} isNamed={false} isExplained />}
     </div>
   )
-}
-
-const pages = new Map<string, Document>()
-
-/** A clause's HTML, with its lists and tables, from its page. */
-async function loadClause(id: string): Promise<string> {
-  const name = pageOfRule(id)
-  const page =
-    pages.get(name) ?? new DOMParser().parseFromString(await (await fetch(name)).text(), 'text/html')
-  pages.set(name, page)
-  const clause = page.querySelector(`#${id}.clause, #${id} .clause`)!
-  for (const extra of clause.querySelectorAll('.letter, .class-mark, .drawn')) extra.remove()
-  for (const link of clause.querySelectorAll('a')) {
-    link.href = link.getAttribute('href')!.replace(/^#/, `${name}#`)
-    link.target = '_blank'
-  }
-  return clause.innerHTML
 }

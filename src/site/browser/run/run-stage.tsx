@@ -18,7 +18,11 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
   const state = stateAfter(run)
   const active = activeStates(state)
   const shape = useShape()
-  const [wantsFullDiagram, setWantsFullDiagram] = useState(false)
+  const [wantsFullDiagram, setWantsFullDiagram] = useState(location.search === '?full')
+  useLayoutEffect(
+    () => history.replaceState(null, '', `run.html${wantsFullDiagram ? '?full' : ''}${location.hash}`),
+    [wantsFullDiagram],
+  )
   const [zoom, setZoom] = useState<Zoom>('legible')
   const layout = overviews.get(run.fullDiagram)
   const fitsOverview = layout !== undefined && active.every((id) => showsState(layout, id))
@@ -88,7 +92,7 @@ const Packets = ({ queues, moves, take }: MovesProps & { queues: readonly (reado
       return (
         <div>
           <b>{to === 0 ? 'Leader ←' : '→ Follower'}</b>
-          <button disabled={move === undefined} onClick={() => take(move!)}>
+          <button aria-disabled={move === undefined} onClick={() => move && take(move)}>
             {queue[0] ?? 'no packet'}
           </button>
           {queue.length > 1 && <span title={queue.slice(1).join(', ')}>{queue.length - 1} more</span>}

@@ -1,7 +1,6 @@
 /** The entry script of the page with the interactive state diagrams. */
 import { render } from 'preact'
 import { RunPage } from './run-page.js'
+import { emptied } from '../dom.js'
 
-const box = document.querySelector<HTMLElement>('#explorer')!
-box.replaceChildren()
-render(<RunPage />, box)
+render(<RunPage />, emptied())

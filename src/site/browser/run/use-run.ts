@@ -30,13 +30,9 @@ export function useRun(): RunControls {
     history.replaceState(null, '', writeRun(next.run))
     setShown(next)
   }
-  const advance = (
-    { fullDiagram, situation, start, path }: Run,
-    goal: Goal,
-    [move, ...moves]: readonly Move[],
-  ) =>
+  const advance = (from: Run, goal: Goal, [move, ...moves]: readonly Move[]) =>
     update({
-      run: { fullDiagram, situation, start, path: [...path, move!] },
+      run: { ...from, path: [...from.path, move!] },
       ...(moves.length > 0 && { plan: { goal, moves } }),
     })
   useLayoutEffect(() => {
@@ -49,9 +45,12 @@ export function useRun(): RunControls {
     show: (next) => update({ run: next }),
     play(goal) {
       const { from, moves } = planGoal(run, goal)
-      // The reader sees a new start before its first step.
-      if (from === run) advance(run, goal, moves)
-      else update({ run: from, plan: { goal, moves } })
+      if (from === run) return advance(run, goal, moves)
+      if (run.path.length === 0) return update({ run: from, plan: { goal, moves } })
+      history.pushState(null, '')
+      const remark =
+        'Your path doesn’t lead on to this goal, so Play starts again. The browser’s Back button restores your path.'
+      update({ run: { ...from, remark }, plan: { goal, moves } })
     },
   }
 }

@@ -1,11 +1,9 @@
 /** Starts the page for traces. */
 import './buffer-here.js'
 import { render } from 'preact'
+import { emptied, fetchOpened } from '../dom.js'
 import { openTrace, TracePage } from './trace-page.js'
 
-const box = document.querySelector<HTMLElement>('#explorer')!
 const file = new URLSearchParams(location.hash.slice(1)).get('file')
-const first = file === null ? null : openTrace(await (await fetch(`opened/${file}`)).text(), file)
-box.replaceChildren()
-render(<TracePage first={first} />, box)
-addEventListener('hashchange', () => location.reload())
+const first = file === null ? null : openTrace(await fetchOpened(file), file)
+render(<TracePage first={first} />, emptied())

@@ -1,10 +1,11 @@
 /** A server's trace, event by event, with the rules of each, and the first event that breaks one. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useArrowKeys } from '../explorer/arrow-keys.js'
-import { revealCurrent } from '../explorer/reveal-current.js'
+import { reveal } from '../dom.js'
 import { RuleLinks } from '../explorer/rule-links.js'
 import { StateView } from '../explorer/state-view.js'
 import { FileDrop } from '../file-drop.js'
+import { detectKind } from '../../file-kind.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'
 import type { Rejection } from '../../../compare/traces/rejection.js'
 import { type PlayedTrace, playTrace } from './played-trace.js'
@@ -18,7 +19,10 @@ interface OpenedTrace {
 /** The number of table rows that are rendered, around the selected one. */
 const window = 200
 
-export const openTrace = (text: string, name: string): OpenedTrace => ({ name, trace: playTrace(text) })
+export function openTrace(text: string, name: string): OpenedTrace {
+  detectKind(text, name, 'trace')
+  return { name, trace: playTrace(text) }
+}
 
 export function TracePage({ first }: { first: OpenedTrace | null }) {
   const [opened, setOpened] = useState(first)
@@ -28,7 +32,7 @@ export function TracePage({ first }: { first: OpenedTrace | null }) {
       <div class="tools">
         <FileDrop
           label="Open a trace"
-          accept=".ndjson,.jsonl,.trace,.txt"
+          accept=".ndjson,.jsonl,.trace,.txt,.log"
           open={(text, name) => setOpened(openTrace(text, name))}
         />
       </div>
@@ -66,7 +70,7 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
   const chosen = rows[Math.min(row, rows.length - 1)]
   const from = Math.max(0, Math.min(row - window / 2, rows.length - window))
   const list = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => revealCurrent(list.current), [row, rows])
+  useLayoutEffect(() => reveal(list.current), [row, rows])
   const begin = events[0]?.event.time ?? 0
   return (
     <>

@@ -14,13 +14,13 @@ interface DetailsProps {
 
 export function Details({ picture, selected, doable, act }: DetailsProps) {
   if (selected === null && doable.length === 0) return null
-  const hasServers = doable.some(({ to }) => to.some((place) => place.startsWith('server')))
+  const kinds = new Set(doable.flatMap(({ to }) => to.map((place) => `a ${place.split(' ')[0]}`)))
   if (selected === null)
     return (
       <p class="about">
-        Intervene, while it plays or not: choose {hasServers && 'a server or '}a client, and what happens to
-        it. {doable.some(({ to }) => to.length === 2) && 'Click on a link to cut it. '}Click on a message to
-        see what is in it.
+        Click {[...kinds].join(' or ')} at any time to choose what happens to it.{' '}
+        {doable.some(({ to }) => to.length === 2) && 'Click a link to cut it. '}Click a message to see its
+        contents.
       </p>
     )
   const [kind, at] = selected.split(' ')

@@ -1,6 +1,7 @@
 /** The controls: play, step back, step forward, and a slider with a mark for each scene. */
 import type { Ref } from 'preact'
 import type { Player } from '../../animation/player.js'
+import { playback } from './use-player.js'
 
 interface TimeLineProps {
   readonly player: Player
@@ -49,9 +50,9 @@ export function TimeLine({ player, slider, changed }: TimeLineProps) {
       <label>
         <span class="unseen">Speed</span>
         <select
-          value={String(player.speed)}
+          value={String(playback.speed)}
           onChange={({ currentTarget: { value } }) => {
-            player.speed = Number(value)
+            playback.speed = Number(value)
             changed()
           }}
         >

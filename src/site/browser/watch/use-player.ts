@@ -5,6 +5,9 @@ import type { Player } from '../../animation/player.js'
 /** How long a lost message stays visible, in seconds. */
 export const fading = 0.35
 
+/** The reader's choice, which lasts from chapter to chapter. */
+export const playback = { speed: 1 }
+
 /**
  * @param move called for each screen refresh
  * @returns a function that renders the page again after a command to the player
@@ -20,7 +23,7 @@ export function usePlayer(player: Player, move: () => void): () => void {
     let request = 0
     const tick = (now: number): void => {
       // A frame counts for at most 100 ms, so that a hidden tab resumes where it stopped.
-      player.advance(last === undefined ? 0 : Math.min(now - last, 100) / 1000)
+      player.advance((Math.min(now - (last ?? now), 100) / 1000) * playback.speed)
       last = now
       const key = `${player.isPlaying} ${player.at} ${player
         .flights(fading)

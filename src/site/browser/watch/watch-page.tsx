@@ -2,6 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { layoutOf } from '../../animation/layout.js'
 import type { Place, Frame } from '../../animation/picture.js'
+import { writeAddress } from '../../animation/player-address.js'
 import type { Player } from '../../animation/player.js'
 import { RecipeView } from '../recipe/recipe-view.js'
 import type { AvailableCommand } from '../../animation/animator.js'
@@ -21,10 +22,8 @@ interface WatchProps {
   readonly player: Player
   /** The opening animation shows its steps, logs and legend only once the visitor uses it. */
   readonly isOpening?: boolean
-  /** Keeps the address of the moment that is shown. */
-  keep(): void
-  /** Plays the story again, without the user's commands. */
-  restart(): void
+  /** The fields by which the address names the animation. The page adds the moment that is shown. */
+  readonly source: Readonly<Record<string, string>>
   /** The chapter after this one. */
   readonly following: NextChapter | null
 }
@@ -37,7 +36,8 @@ interface NextChapter {
 /** Whether the page was opened by a deep link. It is read at load, before the player writes its time into the URL. */
 const isShared = location.hash !== ''
 
-export function WatchPage({ player, isOpening = false, keep, restart, following }: WatchProps) {
+export function WatchPage({ player, isOpening = false, source, following }: WatchProps) {
+  const keep = (): void => history.replaceState(history.state, '', writeAddress(source, player))
   const box = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLInputElement>(null)
   const [selected, select] = useState<StageSelection | null>(null)
@@ -83,7 +83,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     if (wasRevealed && hasDetails) revealAnimation(box.current!)
   }, [player.at, player.isAtEnd, player.isPlaying])
   // An address that is copied while the animation plays links to the current caption.
-  useLayoutEffect(keep, [player.isPlaying, player.caption])
+  useLayoutEffect(keep, [player, player.isPlaying, player.caption])
   // On a phone, the buttons of the server are on the screen, and the server too.
   useLayoutEffect(() => {
     if (layout.isNarrow && selected !== null) revealAnimation(box.current!)
@@ -91,6 +91,10 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   usePlayKeys(player, changed)
   const act = (command: string): void => {
     player.do(command)
+    changed()
+  }
+  const undo = (): void => {
+    player.undo()
     changed()
   }
   const commands = useMemo(() => player.doable(), [player.frames, player.at])
@@ -113,7 +117,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   }
   const message =
     selected?.startsWith('message') === true ? player.message(Number(selected.slice(8))) : undefined
-  const isInTransit = message !== undefined && flights.some(({ id }) => id === message.id)
+  const isInTransit = message !== undefined && player.flights().some(({ id }) => id === message.id)
   const details =
     message === undefined ? (
       <Details picture={frame.picture} selected={selected as Place | null} doable={commands} act={act} />
@@ -130,7 +134,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     )
 
   return (
-    <div class="watched">
+    <div class="watched" onClick={focusPlay}>
       <div class="told">
         <h2>{player.isOwn ? 'Your own animation' : scene.title}</h2>
         <p>
@@ -143,7 +147,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
         {!player.isOwn && player.isAtEnd && scene.outcome !== undefined && (
           <p class="outcome">{scene.outcome}</p>
         )}
-        {player.isOwn && <button onClick={restart}>Back to the chapter</button>}
+        {player.isOwn && <button onClick={undo}>Back to the chapter</button>}
         {isOver && (next !== undefined || following !== null) && (
           <button class="next" onClick={goOn}>
             {next === undefined ? `Next chapter: ${following!.title}` : `Next: ${next.title}`}
@@ -196,6 +200,12 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
       </div>
     </div>
   )
+}
+
+/** After a click on a button, the space bar should pause, and not press that button again. A key's click has no `detail`. */
+function focusPlay({ detail, target }: MouseEvent): void {
+  if (detail > 0 && (target as Element).closest('button, [role=button]'))
+    document.querySelector<HTMLElement>('.play')!.focus({ preventScroll: true })
 }
 
 const stageSize = (width: number, servers: number) => ({

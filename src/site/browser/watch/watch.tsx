@@ -2,20 +2,28 @@
 import { render } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { chapters } from '../../animation/chapters/index.js'
+import { writeAddress } from '../../animation/player-address.js'
 import { Player } from '../../animation/player.js'
 import { keepAddress, onOtherAddress, onWayBack } from '../kept-addresses.js'
-import { readWatched, type CurrentAnimation, writeWatched } from './watch-address.js'
+import { readWatched, type CurrentAnimation } from './watch-address.js'
 import { WatchPage } from './watch-page.js'
-import { scenarioSource } from '../../scenario-links.js'
+import { emptied } from '../dom.js'
+
+/** A visitor whose address can't be played learns why, above the opening animation. */
+const readAddress = (): Promise<CurrentAnimation> =>
+  readWatched(location.hash).catch(async ({ message }: Error) => ({
+    ...(await readWatched('')),
+    remark: `This can't be opened: ${message}`,
+  }))
 
 function Watch({ first }: { readonly first: CurrentAnimation }) {
   const [watched, setWatched] = useState(first)
   useLayoutEffect(() => {
-    const show = (): void => void readWatched(location.hash).then(setWatched)
+    const show = (): void => void readAddress().then(setWatched)
     onOtherAddress(show)
     return onWayBack(show)
   }, [])
-  const { source, isOpening = false } = watched
+  const { source, player, details, remark, isOpening = false } = watched
   // A wide screen shows the list of chapters and the chosen animation. If only one fits, it is the animation.
   useLayoutEffect(() => {
     if (isOpening || innerWidth <= 900) return
@@ -24,9 +32,11 @@ function Watch({ first }: { readonly first: CurrentAnimation }) {
   }, [source])
   const current = 'chapter' in source ? source.chapter : null
   const open = (id: string): void => {
-    const player = new Player(chapters.find((each) => each.id === id)!.tell())
-    const next = { source: { chapter: id }, player }
-    keepAddress(writeWatched(next))
+    const next = {
+      source: { chapter: id },
+      player: new Player(chapters.find((each) => each.id === id)!.tell()),
+    }
+    keepAddress(writeAddress(next.source, next.player))
     setWatched(next)
     // The space bar plays it.
     document.querySelector<HTMLElement>('.play')?.focus({ preventScroll: true })
@@ -50,52 +60,29 @@ function Watch({ first }: { readonly first: CurrentAnimation }) {
           ))}
         </nav>
       </details>
-      {'file' in source && (
+      {remark !== undefined && (
+        <p class="remark" role="alert">
+          {remark}
+        </p>
+      )}
+      {'file' in source && details !== undefined && (
         <p class="opened-file">
-          {watched.player.story.isReport === true ? (
-            <a href={`opened/${encodeURIComponent(source.file)}`}>{source.file}: every value</a>
-          ) : (
-            <a
-              href={
-                scenarioSource(source.file) ??
-                `${pageOf(source.file)}#file=${encodeURIComponent(source.file)}`
-              }
-            >
-              {source.file}: every value, step by step
-            </a>
-          )}
+          <a href={details}>
+            {source.file}: every value{details.startsWith('opened/') || ', step by step'}
+          </a>
         </p>
       )}
       <WatchPage
         key={JSON.stringify(source)}
-        player={watched.player}
+        player={player}
         isOpening={isOpening}
         following={
           following === undefined ? null : { title: following.title, open: () => open(following.id) }
         }
-        restart={() => {
-          const { story, intervention } = watched.player
-          const player = new Player(story)
-          player.seek(intervention?.from ?? 0)
-          setWatched({ source, player })
-        }}
-        keep={() => history.replaceState(history.state, '', writeWatched(watched))}
+        source={source}
       />
     </>
   )
 }
 
-/** The page that shows all values of a file. */
-const pageOf = (file: string): string =>
-  /\.(ndjson|jsonl|trace)$/.test(file) ? 'explorer.html?tab=play-trace' : 'explorer.html'
-
-const box = document.querySelector<HTMLElement>('#watch')!
-const first = await readWatched(location.hash).catch((error: Error) => {
-  const remark = document.createElement('p')
-  remark.className = 'remark'
-  remark.textContent = `This can't be opened: ${error.message}`
-  box.before(remark)
-  return readWatched('')
-})
-box.replaceChildren()
-render(<Watch first={first} />, box)
+render(<Watch first={await readAddress()} />, emptied('#watch'))

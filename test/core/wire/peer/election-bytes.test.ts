@@ -195,3 +195,19 @@ test('ELECTION-72: another length than 1 to 524288 ends the stream', (t) => {
     t.throws(() => received(false, [int(length)]), { instanceOf: FrameError })
   t.is(received(false, [frame(Buffer.alloc(maxMessageLength, 1))]).messages.length, 1)
 })
+
+test('ELECTION-78: the configuration and the address are written and read in UTF-8', (t) => {
+  const host = 'zürich-東'
+  const sent = notificationBytes({
+    state: 'LOOKING',
+    leader: 1n,
+    zxid: 0n,
+    round: 1n,
+    peerEpoch: 0n,
+    config: host,
+  })
+  const initial = initialMessageBytes({ sid: 1n, addresses: [{ host, port: 3888 }] })
+  for (const bytes of [sent, initial]) t.true(bytes.includes(Buffer.from('7ac3bc726963682de69db1', 'hex')))
+  t.is(readNotification(sent).config, host)
+  t.is(readInitialMessage(initial)!.message.addresses[0]!.host, host)
+})

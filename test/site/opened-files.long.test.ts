@@ -1,0 +1,59 @@
+/** The pages say what is wrong with a file that they open, and the explorer claims no more than it has checked. */
+import { readFileSync } from 'node:fs'
+import { readerTests } from './reader.js'
+
+const bug = readFileSync('docs/bugs/zookeeper-4643.txt', 'utf8')
+const trace = readFileSync('dist/site/opened/wrong-version.ndjson', 'utf8')
+const files: Readonly<Record<string, string>> = {
+  's.log': trace,
+  'garbage.ndjson': trace.split('\n').toSpliced(3, 0, 'garbage').join('\n'),
+  'cut.ndjson': trace.slice(0, trace.split('\n', 3).join('\n').length + 20),
+  'no-variant.txt': bug.replace(/^variant .*/m, 'variant ../my-change.ts'),
+  'no-model.txt': bug.replace(/^model .*/m, 'model nosuch'),
+  'zoo.cfg': 'tickTime=2000\ndataDir=/data\n',
+}
+const test = readerTests((path) => files[path.replace('opened/', '')] ?? null)
+
+test('each page names what is wrong with a file', async (t, { page, go }) => {
+  const [animation, explorer, traces] = ['index.html', 'explorer.html', 'explorer.html?tab=play-trace']
+  for (const [pages, file, remark] of [
+    [[animation, traces], 'garbage.ndjson', /line 4/],
+    [[animation, traces], 'cut.ndjson', /line 4/],
+    [[animation, explorer], 'no-variant.txt', /my-change\.ts/],
+    [[animation, explorer], 'no-model.txt', /no model "nosuch"/],
+    [[animation, explorer, traces], 'zoo.cfg', /zoo\.cfg: expected a counterexample or a trace/],
+    [[animation, explorer, traces], 'missing.txt', /missing\.txt: no such file/],
+  ] as const)
+    for (const name of pages) {
+      await go(`${name}#file=${file}`)
+      t.regex(await page.locator('.remark').innerText(), remark, name)
+    }
+  await go(animation)
+  await page.locator('.play').waitFor()
+  await page.evaluate('location.hash = "file=missing.txt"')
+  t.regex(await page.locator('.remark').innerText(), /no such file/)
+})
+
+test('a trace opens in its own tab, whatever its name', async (t, { page, go }) => {
+  await go('index.html#file=s.log')
+  await page.getByRole('link', { name: 'every value' }).click()
+  await t.notThrowsAsync(page.locator('.events tbody tr').first().waitFor())
+})
+
+test('a chosen variant is checked with its own bounds, and a verdict names its bounds', async (t, {
+  page,
+  go,
+}) => {
+  const check = async (): Promise<string> => {
+    await page.getByRole('button', { name: 'Check every state' }).click()
+    return page.locator('.verdict', { hasNotText: 'checking' }).innerText()
+  }
+  await go('explorer.html')
+  for (const bug of [3911, 4643, 4785]) {
+    await page.getByLabel(/^variant/).selectOption(`zookeeper-${bug}`)
+    t.regex(await check(), /^violated: ensemble with 3 servers/)
+  }
+  await go('explorer.html#model=ensemble&variant=zookeeper-3911')
+  t.regex(await check(), /^holds: ensemble with .* within these bounds\. Not checked: the variant’s own, /)
+  t.is(await page.locator('.verdict.holds').count(), 0)
+})
