@@ -11,7 +11,6 @@ export const bugFolder = join(root, 'docs/bugs')
 export const findingFolder = join(root, 'docs/findings')
 /** Paths without a violation, for readers. */
 export const walkFolder = join(root, 'docs/walks')
-export const table = join(root, 'docs/known-bugs.md')
 
 /** Whether a path, from the checkout, is one that other runs create and delete at any time. A copy of `dist` must leave these out. */
 export const isTemporary = (path: string): boolean =>

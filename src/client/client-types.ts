@@ -29,11 +29,19 @@ export interface ConnectOptions extends Call {
   readonly readOnly?: boolean
   /** Whether the process lives until the client is closed, as for one that leads or waits for work; false by default. */
   readonly keepProcessAlive?: boolean
-  /** Whether only a quorum renews the lease of the session and its locks, at about five writes per timeout; true by default. Otherwise any answer does. */
+  /**
+   * Whether only a quorum renews the lease of the session and its locks, at about five writes per timeout; true by default.
+   * Otherwise any answer does, so the lease can outlast the session if the client's server is cut off from its ensemble. Two
+   * clients can then hold one lock.
+   */
   readonly quorumLease?: boolean
   /** Identities for access control lists, such as `{ scheme: 'digest', credentials: 'user:password' }`. */
   readonly auth?: readonly { readonly scheme: string; readonly credentials: Data }[]
-  /** The longest request that the servers take, in bytes: their `jute.maxbuffer`; 1,048,575 by default. */
+  /**
+   * The longest request that the servers take, in bytes: their `jute.maxbuffer`; 1,048,575 by default. The client rejects longer
+   * requests without sending them. If this is too high, servers close the connection instead, and after three such losses the
+   * client rejects requests of that length for ten seconds.
+   */
   readonly maxBuffer?: number
   /** The ACL of the znodes that recipes create; by default that of each znode's parent. */
   readonly recipeAcl?: readonly Acl[]

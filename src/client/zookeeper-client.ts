@@ -407,7 +407,8 @@ export class ZooKeeperClient implements RecipeClient {
 
   /**
    * Yields a znode, then its newest value after each change, or null while it doesn't exist. It can skip values in between.
-   * The loop survives lost connections and sessions, and ends when the client is closed.
+   * The loop survives lost connections and sessions, and ends when the client is closed. Each loop needs about 2 kB of memory, so
+   * follow thousands of znodes with one recursive {@link Client.watch}.
    * @throws NoAuth from the loop, without `READ` on the znode
    * @example
    * ```js
@@ -452,8 +453,9 @@ export class ZooKeeperClient implements RecipeClient {
   }
 
   /**
-   * Ends the session, which deletes its ephemeral znodes. Without a connection, the session ends by its timeout instead. Does
-   * nothing after the first call.
+   * Ends the session, which deletes its ephemeral znodes. Without a connection, the session ends by its timeout instead. If the
+   * server is silent, it waits for the session's timeout divided by the number of servers, and for at least a second. Does nothing
+   * after the first call.
    */
   async close(): Promise<void> {
     this.shared.connection.close()

@@ -82,7 +82,7 @@ function startInOrder(found: Situation): Step[] {
   const first = newestCandidate(servers, history, electorate)
   const start = step(
     first === undefined
-      ? `Server ${history.newest.name} has no vote, and its copy has the newest writes. If the others are down, start none: restore the snapshot of --recover DIR (docs/postmortem.md).`
+      ? `Server ${history.newest.name} has no vote, and its copy has the newest writes. If the others are down, start none: restore the snapshot of --recover DIR (docs/backup.md#after-an-incident).`
       : `If it is down, start server ${first.name}, which has the newest writes. Then start the others that are down, ${oneAtATime}`,
   )
   return first === undefined ? [start] : [...letEmptyVote(servers.filter(hasFiles), found), start]
@@ -179,7 +179,7 @@ function restore(decisive: ServerScan | undefined, found: Situation): Advice {
 }
 
 function leaveChoice({ trees }: Situation): Advice {
-  const byHand = 'Only then repair by hand, as docs/postmortem.md describes.'
+  const byHand = 'Only then repair by hand, as docs/backup.md describes.'
   const gist = trees.length > 1 ? 'decide which of the trees you keep' : 'look for a better backup'
   const steps = [step(`Empty no server: no tree is known to have all writes. First ${gist}. ${byHand}`)]
   return { gist: `save all, then ${gist}`, steps }

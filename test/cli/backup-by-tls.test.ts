@@ -1,4 +1,4 @@
-/** `zoospec backup` and `zoospec restore` of an admin server that demands certificates, as docs/admin.md advises it. */
+/** `zoospec backup` and `zoospec restore` of an admin server that demands certificates, as docs/running.md advises it. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -83,3 +83,13 @@ test.serial('a backup is sent only to a server that reports a version of zoospec
   t.is(await restore([file, address], output), 0)
   t.deepEqual(posted, ['/commands/restore'])
 })
+
+test('a refusal gets a list of likely causes only if the server gives no reason', async (t) => {
+  let answer = {}
+  const server = createServer((_, response) => void response.writeHead(503).end(JSON.stringify(answer)))
+  t.teardown(() => void server.close())
+  const args = [`127.0.0.1:${await listen(server)}`, '--out', join(temporaryFolder(t), 'a.bak')]
+  await t.throwsAsync(backup(args), { message: /it may have no quorum/ })
+  answer = { error: 'it is shutting down' }
+  await t.throwsAsync(backup(args), { message: /\(status 503\): it is shutting down$/ })
+})

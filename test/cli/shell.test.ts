@@ -48,32 +48,18 @@ const sessionsOf = (page: string): string[] =>
     ([, shown]) => shown!,
   )
 
-for (const page of ['README.md', 'docs/shell.md'])
-  test.serial(`${page} shows what the shell prints`, async (t) => {
-    t.true(sessionsOf(page).length > 0)
-    for (const shown of sessionsOf(page)) {
-      const { banner, feed } = await openShell()
-      const commands = Array.from(shown.matchAll(/^(?:client \d)?> (.*)$/gm), ([, command]) => command)
-      const printed = banner + (await feed(Buffer.from(commands.join('\n')), true))
-      // A line `  ...` stands for omitted transitions.
-      const parts = shown
-        .split('  ...\n')
-        .map((part) => part.replaceAll(/[^\w\s]/g, (each) => `[${each.replace(/[\\\]^]/, '\\$&')}]`))
-      t.regex(printed, new RegExp(`^${parts.join('(?:  server.*\n)+')}$`))
-    }
-  })
-
-test.serial('docs/shell.md lists the commands that help lists', async (t) => {
-  const [table] = (await (await openShell()).enter('help')).split('\n\n')
-  const documented = readFileSync('docs/shell.md', 'utf8').matchAll(/^\| `(.+?)` \|/gm)
-  t.deepEqual(
-    Array.from(documented, ([, usage]) => usage).sort(),
-    table!
-      .split('\n')
-      .filter((row) => !row.startsWith(' '))
-      .map((row) => row.split('  ')[0])
-      .sort(),
-  )
+test.serial(`docs/shell.md shows what the shell prints`, async (t) => {
+  t.true(sessionsOf('docs/shell.md').length > 0)
+  for (const shown of sessionsOf('docs/shell.md')) {
+    const { banner, feed } = await openShell()
+    const commands = Array.from(shown.matchAll(/^(?:client \d)?> (.*)$/gm), ([, command]) => command)
+    const printed = banner + (await feed(Buffer.from(commands.join('\n')), true))
+    // A line `  ...` stands for omitted transitions.
+    const parts = shown
+      .split('  ...\n')
+      .map((part) => part.replaceAll(/[^\w\s]/g, (each) => `[${each.replace(/[\\\]^]/, '\\$&')}]`))
+    t.regex(printed, new RegExp(`^${parts.join('(?:  server.*\n)+')}$`))
+  }
 })
 
 test.serial('the tour shows all five subsystems, and a request prints fewer than 15 lines', async (t) => {

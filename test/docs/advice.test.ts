@@ -23,7 +23,7 @@ test('each advice for a bug that loses data is quoted by the test that carries i
 })
 
 /** These pages address Apache's operators. In other pages, a line does so if it or its heading names Apache. */
-const operatorPages = /^docs\/(if-you-run-zookeeper|log-messages|deviations|findings|changing-members)\.md$/
+const operatorPages = /^docs\/(data\/log-messages|deviations|changing-members)\.md$/
 
 /** The pages name these keys beside Apache, but for zoospec's server. */
 const ownKeys = ['release', 'requireClientAuthScheme']

@@ -20,4 +20,4 @@ test('every procedure has a verdict, and the page shows those that it recommends
   }
 })
 
-test('each check on the page has the verdict that it shows', (t) => checkPageCommands(t, page, 4))
+test('each check on the page has the verdict that it shows', (t) => checkPageCommands(t, page, 1))

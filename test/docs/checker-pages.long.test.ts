@@ -10,7 +10,7 @@ test.serial('docs/changing-the-protocol.md', (t) => checkPageCommands(t, 'docs/c
 test.serial('docs/more-changes.md', (t) => checkPageCommands(t, 'docs/more-changes.md', 3))
 atNight(test.serial)('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 5))
 atNight(test.serial)('spec/variants/README.md', (t) => checkPageCommands(t, 'spec/variants/README.md', 1))
-test.serial('docs/recipes.md', (t) => checkPageCommands(t, 'docs/recipes.md', 3))
+test.serial('docs/client.md', (t) => checkPageCommands(t, 'docs/client.md', 2))
 
 test('the README quotes the exploration of docs/check.md, which the night repeats', (t) => {
   const claim = /all ([\d,]+) states of (\d) servers with (\d) elections, (\d) writes and (\d) crashes/

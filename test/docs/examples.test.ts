@@ -12,10 +12,10 @@ import { inGate } from '../support/skips.js'
 
 test('the reference of variants lists every example for the checker, and guides link the rest', (t) => {
   const listed = readFileSync('spec/variants/README.md', 'utf8').matchAll(/^\| \[.*?\]\(\S*examples\/(.*?)\)/gm)
-  const linked = ['client', 'several-machines', 'conform', 'writing-a-client'].flatMap((guide) => [
+  const linked = ['client', 'importing', 'running', 'check', 'conform', 'writing-a-client'].flatMap((guide) => [
     ...readFileSync(`docs/${guide}.md`, 'utf8').matchAll(/\]\(examples\/(.*?)\)/g),
   ])
-  const files = Array.from([...listed, ...linked], ([, file]) => file)
+  const files = [...new Set([...listed, ...linked].map(([, file]) => file))]
   t.deepEqual(files.toSorted(), readdirSync('docs/examples').toSorted())
 })
 

@@ -9,12 +9,12 @@ const checkerCommands = ['check', 'replay', 'diff', 'mutate']
 
 /** A page, its commands, and the flags of other programs that it names. */
 const pages = [
-  { page: 'docs/check', commands: checkerCommands, others: [] },
+  { page: 'docs/check', commands: [...checkerCommands, 'simulate'], others: [] },
   { page: 'spec/variants/README', commands: checkerCommands, others: [] },
   { page: 'docs/changing-the-protocol', commands: [...checkerCommands, 'conform peer'], others: ['--init', '--no'] },
   { page: 'docs/more-changes', commands: [...checkerCommands, 'traces'], others: [] },
   { page: 'docs/writing-a-server', commands: ['traces', 'conform', 'conform peer', 'proxy'], others: [] as string[] },
-  { page: 'docs/testing-a-server', commands: ['conform'], others: [] },
+  { page: 'docs/testing-a-server', commands: ['conform'], others: ['--port'] },
   {
     page: 'docs/conform',
     commands: ['conform', 'conform peer', 'proxy', 'check'],

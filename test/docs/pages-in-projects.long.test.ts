@@ -53,8 +53,8 @@ function projectOf(t: ExecutionContext, page: string): PackedProject {
   return project
 }
 
-test('docs/embedded-server.md: its example passes, and a strict program finds the types', (t) => {
-  const project = projectOf(t, readFileSync('docs/embedded-server.md', 'utf8'))
+test('docs/importing.md: its example passes, and a strict program finds the types', (t) => {
+  const project = projectOf(t, readFileSync('docs/importing.md', 'utf8'))
   t.is(project.run('--test', 'server.test.mjs'), 'passed')
   writeFileSync(
     join(project.folder, 'typed.ts'),
@@ -84,15 +84,18 @@ test('in real time', async () => {
   await server.stop()
 }, 60_000)`
 
-test('docs/embedded-server.md: its examples pass in Jest and Vitest, and so do tests that fake timers before the import', (t) => {
-  const project = projectOf(t, readFileSync('docs/embedded-server.md', 'utf8'))
+test('docs/importing.md: tests pass in Jest and Vitest, with timers that are faked before or after the import', (t) => {
+  const project = projectOf(t, readFileSync('docs/importing.md', 'utf8'))
   const write = (name: string, text: string) => writeFileSync(join(project.folder, name), text)
   write('package.json', '{}')
   write('early-jest.test.js', underFakes('jest.useFakeTimers({ now: 0 })'))
+  write('late-jest.test.js', underFakes('beforeEach(() => void jest.useFakeTimers({ now: 0 }))'))
   write('legacy-jest.test.js', underFakes('jest.useFakeTimers({ legacyFakeTimers: true })'))
   t.is(project.run(resolve('node_modules/jest/bin/jest.js'), '--runInBand', 'jest.test'), 'passed')
   const early = underFakes("import { expect, test, vi } from 'vitest'\nvi.useFakeTimers({ now: 0 })")
   write('early-vitest.test.mjs', early.replaceAll('require(', 'await import('))
+  const late = underFakes("import { beforeEach, expect, test, vi } from 'vitest'\nbeforeEach(() => void vi.useFakeTimers({ now: 0 }))")
+  write('late-vitest.test.mjs', late.replaceAll('require(', 'await import('))
   t.is(project.run(resolve('node_modules/vitest/vitest.mjs'), 'run', 'vitest.test'), 'passed')
 })
 

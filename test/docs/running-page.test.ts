@@ -1,4 +1,4 @@
-/** The examples of docs/running.md work. */
+/** The files for deployment that docs/running.md offers work. */
 // runner: large
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -12,14 +12,7 @@ import { freePort, freePorts } from '../../src/base/io/free-ports.js'
 import { temporaryFolder } from '../support/folders.js'
 import { ifInstalled, onPosix } from '../support/skips.js'
 
-const page = readFileSync('docs/running.md', 'utf8')
-
-function block(language: string): string {
-  const found = new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'm').exec(page)
-  if (found === null) throw new Error(`docs/running.md has no example in ${language}`)
-  return found[1]!
-}
-
+const example = (name: string): string => readFileSync(`docs/examples/${name}`, 'utf8')
 
 /** Runs a program of this repository with the words that follow `node`. */
 const node = (args: readonly string[]) => spawnSync(process.execPath, args, { encoding: 'utf8' })
@@ -29,9 +22,9 @@ const unitTest = ifInstalled(existsSync(analyze), 'systemd', test)
 
 unitTest('systemd accepts the unit', (t) => {
   const file = join(temporaryFolder(t), 'zoospec.service')
-  const program = /ExecStart=(\S+) (\S+)/.exec(block('ini'))!
+  const program = /ExecStart=(\S+) (\S+)/.exec(example('zoospec.service'))!
   t.true(existsSync(program[2]!.replace('/opt/zoospec', '.')))
-  writeFileSync(file, block('ini').replace(program[1]!, process.execPath))
+  writeFileSync(file, example('zoospec.service').replace(program[1]!, process.execPath))
   const { status, stderr } = spawnSync(analyze, ['verify', '--man=no', file], { encoding: 'utf8' })
   t.is(stderr.split('\n').filter((line) => line.includes('zoospec')).join('\n'), '')
   t.is(status, 0)
@@ -42,7 +35,7 @@ unitTest('systemd accepts the unit', (t) => {
 })
 
 test('Kubernetes accepts the probes, which ask whether the server is alive, and for readiness whether it serves', (t) => {
-  const pod = { spec: parse(block('yaml')) as IPodSpec }
+  const pod = { spec: parse(example('kubernetes-probes.yaml')) as IPodSpec }
   for (const container of pod.spec.containers) container.image = 'zoospec'
   t.notThrows(() => new Pod(pod).validate())
   t.throws(() => new Pod({ spec: { ...pod.spec, terminationGracePeriodSeconds: 'long' as never } }).validate())
@@ -53,9 +46,9 @@ test('Kubernetes accepts the probes, which ask whether the server is alive, and 
   t.deepEqual(readinessProbe!.exec!.command, ['node', ...healthcheck.slice(0, -1)])
 })
 
-/** The words of an instruction in the Containerfile. */
+/** The words of an instruction in the Dockerfile. */
 const instruction = (name: string) =>
-  JSON.parse(new RegExp(`^${name} (?:--start-period=\\S+ )?(?:CMD )?(\\[.*\\])$`, 'm').exec(block('dockerfile'))![1]!) as string[]
+  JSON.parse(new RegExp(`^${name} (?:--start-period=\\S+ )?(?:CMD )?(\\[.*\\])$`, 'm').exec(example('zoospec.Dockerfile'))![1]!) as string[]
 
 async function exitCode(args: readonly string[], wanted: number): Promise<number | null> {
   for (let tries = 0; ; tries++) {
@@ -73,10 +66,10 @@ function serve(t: ExecutionContext, variables: Readonly<Record<string, string>>)
   return server
 }
 
-onPosix(test)('the commands of the Containerfile start a server and find it healthy', async (t) => {
+onPosix(test)('the commands of the Dockerfile start a server and find it healthy', async (t) => {
   const folder = temporaryFolder(t)
   const port = await freePort()
-  const variables = [...block('dockerfile').matchAll(/(ZOO_\w+)=(\S+)/g)]
+  const variables = [...example('zoospec.Dockerfile').matchAll(/(ZOO_\w+)=(\S+)/g)]
   const server = serve(t, {
     ...Object.fromEntries(variables.map(([, name, path]) => [name!, join(folder, path!)])),
     ZOO_CFG_EXTRA: `clientPort=${port} clientPortAddress=127.0.0.1`,

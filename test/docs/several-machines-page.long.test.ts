@@ -1,4 +1,4 @@
-/** The Slurm examples of docs/several-machines.md run as they stand, but for fewer parts and less work. */
+/** The Slurm scripts of docs/examples run as they stand, but for fewer parts and less work. */
 // runner: alone
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -10,9 +10,7 @@ import { hasRedis } from '../support/redis.js'
 import { allJobsEnded, hasSlurm, startSlurm } from '../support/slurm.js'
 import { ifInstalled } from '../support/skips.js'
 
-const page = readFileSync('docs/several-machines.md', 'utf8')
-
-/** Writes the page's files beside an installed zoospec, with some words replaced, and runs one of them. @returns what its jobs printed */
+/** Runs a script beside an installed zoospec, with some words replaced. @returns what its jobs printed */
 async function run(t: ExecutionContext, name: string, replaced: readonly (readonly [string, string])[]) {
   t.timeout(300_000)
   const folder = temporaryFolder(t)
@@ -21,17 +19,12 @@ async function run(t: ExecutionContext, name: string, replaced: readonly (readon
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true })
   const command = `#!/bin/sh\nexec '${process.execPath}' '${resolve('dist/src/cli/main.js')}' "$@"\n`
   writeFileSync(join(folder, 'node_modules/.bin/zoospec'), command, { mode: 0o755 })
-  const left = new Set(replaced)
-  for (const [, file = '', content = ''] of page.matchAll(/^```sh file=(\S+)\n([^]*?)^```$/gm)) {
-    let text = content
-    for (const each of replaced)
-      if (text.includes(each[0])) {
-        text = text.replace(...each)
-        left.delete(each)
-      }
-    writeFileSync(join(folder, file), text)
+  let script = readFileSync(`docs/examples/${name}`, 'utf8')
+  for (const [old, smaller] of replaced) {
+    t.true(script.includes(old), old)
+    script = script.replace(old, smaller)
   }
-  t.deepEqual([...left], [])
+  writeFileSync(join(folder, name), script)
   execFileSync('sh', [name], { cwd: folder, env })
   await allJobsEnded(env)
   const printed = readdirSync(folder).filter((file) => file.startsWith('slurm-'))
@@ -41,7 +34,7 @@ async function run(t: ExecutionContext, name: string, replaced: readonly (readon
 const onSlurm = ifInstalled(hasSlurm, 'slurm-wlm, munge', test.serial)
 
 onSlurm('a job array simulates, and a job after it makes one verdict', async (t) => {
-  const printed = await run(t, 'submit.sh', [
+  const printed = await run(t, 'slurm-shards.sh', [
     ['1-20', '1-2'],
     ['--seeds 1000', '--seeds 2'],
     ['--minutes 10', '--minutes 1'],
@@ -52,7 +45,7 @@ onSlurm('a job array simulates, and a job after it makes one verdict', async (t)
 const onBoth = ifInstalled(hasSlurm && hasRedis, 'redis-server, slurm-wlm, munge', test.serial)
 
 onBoth('a job array explores one model (Debian: slurm-wlm, redis-server)', async (t) => {
-  const printed = await run(t, 'cluster.sh', [
+  const printed = await run(t, 'slurm-cluster.sh', [
     ['1-4', '1-2'],
     ['--crashes 2', '--crashes 0'],
     ['port=$((10000 + $$ % 20000))', `port=${await freePort()}`],

@@ -1,4 +1,4 @@
-/** The workflow and the job of docs/several-machines.md are valid, and its script keeps to its own Redis server. */
+/** The workflow and the job of docs/examples are valid, and the script for a cluster keeps to its own Redis server. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -10,13 +10,7 @@ import { parse } from 'yaml'
 import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
 
-const page = readFileSync('docs/several-machines.md', 'utf8')
 const workflow = readFileSync('docs/examples/sharded-workflow.yml', 'utf8')
-
-function fileOn(name: string): string {
-  const [, content] = new RegExp(`^\`\`\`\\w+ file=${name.replace('.', '\\.')}\\n([^]*?)^\`\`\`$`, 'm').exec(page) ?? []
-  return content!
-}
 
 test('the workflow is one that GitHub Actions accepts', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
@@ -26,12 +20,12 @@ test('the workflow is one that GitHub Actions accepts', (t) => {
   t.true(validateWorkflow(workflow.replace('runs-on', 'run-on')).errors.length > 0)
 })
 
-/** Runs `cluster.sh` with stand-ins for its programs. @returns its exit code, and the folder where they ran */
+/** Runs `slurm-cluster.sh` with stand-ins for its programs. @returns its exit code, and the folder where they ran */
 function runCluster(t: ExecutionContext, programs: Readonly<Record<string, string>>) {
   const place = temporaryFolder(t)
   for (const [name, lines] of Object.entries(programs))
     writeFileSync(join(place, name), `#!/bin/sh\n${lines}\n`, { mode: 0o755 })
-  const script = fileOn('cluster.sh').replace('sleep 2', 'while [ ! -e started ]; do sleep 0.01; done; sleep 0.1')
+  const script = readFileSync('docs/examples/slurm-cluster.sh', 'utf8').replace('sleep 2', 'while [ ! -e started ]; do sleep 0.01; done; sleep 0.1')
   const env = { ...process.env, PATH: `${place}:${process.env['PATH']}` }
   return { place, code: spawnSync('sh', ['-c', script], { cwd: place, env, timeout: 20_000 }).status }
 }

@@ -21,7 +21,7 @@ const steady = (text: string): string =>
     .replaceAll(/ +\d+(?= {2}[A-Za-z])|(?<=\()\d+ cases?/g, ' N')
     .replaceAll(/[\d.]+ s$/gm, 'N s')
 
-test('the sample report and the README’s scorecard are real output', async (t) => {
+test('the sample report is real output', async (t) => {
   const page = readFileSync('docs/testing-a-server.md', 'utf8')
   const [, shown] = /```text\n(not conformant: delete returns .*?)```/s.exec(page)!
   const server = await startFaultyServer({
@@ -33,21 +33,20 @@ test('the sample report and the README’s scorecard are real output', async (t)
   t.teardown(() => server.stop())
   const { text } = await runConform(String(server.port), '--only', 'TREE-49')
   t.is(steady(text), steady(shown!))
-  const [, scorecard] = /```text\n(class .*?)\n```/s.exec(readFileSync('README.md', 'utf8'))!
-  // The README's counts of passed and failed cases may lag behind, like those of untested ones.
-  const outline = (report: string) => steady(report).replaceAll(/( +\d+)+ N/g, ' N')
-  for (const table of scorecard!.split('\n\n')) t.true(outline(text).includes(`\n\n${outline(table)}\n`), table)
 })
 
 const workflow = readFileSync('docs/examples/apache-zookeeper.yml', 'utf8')
 
-test('GitHub Actions accepts the workflow for Apache’s repository, which runs the command of a clone', (t) => {
+test('GitHub Actions accepts the guide’s job and the workflow for Apache’s repository, which run the command of a clone', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
     validateWorkflow(text: string): { readonly errors: readonly unknown[] }
   }
-  t.deepEqual(validateWorkflow(workflow).errors, [])
+  const [, job] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/testing-a-server.md', 'utf8'))!
   const { bin } = JSON.parse(readFileSync('package.json', 'utf8')) as { bin: { zoospec: string } }
-  t.true(workflow.includes(`node zoospec/${bin.zoospec} conform`))
+  for (const text of [job!, workflow]) {
+    t.deepEqual(validateWorkflow(text).errors, [])
+    t.true(text.includes(`node zoospec/${bin.zoospec} conform`))
+  }
 })
 
 onPosix(test)('the workflow takes a baseline of the base, and tests the change against it', (t) => {
@@ -58,13 +57,13 @@ onPosix(test)('the workflow takes a baseline of the base, and tests the change a
   const env = { ...process.env, PATH: `${cwd}:${process.env['PATH']}` }
   const scripts = jobs.conformance.steps.flatMap(({ run }) => run ?? [])
   const ran = scripts.map((script) => spawnSync('sh', ['-ec', script], { cwd, env, encoding: 'utf8' }))
-  t.deepEqual(ran.map(({ status }) => status), [0, 0, 0, 1])
-  const printed = [readFileSync(join(cwd, 'baseline.json'), 'utf8'), ran.at(-1)!.stdout]
+  t.deepEqual(ran.map(({ status }) => status), [0, 0, 1, 1])
+  const printed = ran.slice(-2).map(({ stdout }) => stdout)
   const [base, change] = printed.map((text) => conformArguments(text.trimEnd().split('\n')))
   t.regex(base!.flags.launch!, /\/base\/zookeeper-server\/target\/classes:/)
   t.regex(change!.flags.launch!, /\/change\/zookeeper-server\/target\/classes:/)
-  t.true(base!.flags.json)
-  t.deepEqual(change!.flags.baseline, ['baseline.json'])
+  t.like(base!.flags, { update: true, baseline: ['baseline.txt'] })
+  t.deepEqual(change!.flags.baseline, ['baseline.txt'])
 })
 
 test('the workflow waives no bug that 3.9.6 has fixed', (t) => {

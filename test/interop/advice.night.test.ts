@@ -102,7 +102,7 @@ async function backUpLaterEpoch(t: ExecutionContext) {
 // Advice: Don't use Apache's `restore`. Stop all servers, and run `zoospec restore FILE DATADIR` for each, with `--log-dir` if it has a `dataLogDir`. Start them when all have printed the same zxid.
 // Advice: Stop all servers, and run `zoospec restore FILE DATADIR` for each, with `--log-dir` if it has a `dataLogDir`. That moves the earlier logs away. Start the servers when all have printed the same zxid.
 run(
-  'SERVICE-73, RESTORATION-22: a backup is restored in its own ensemble, and in new ones of an earlier epoch',
+  'a backup is restored in its own ensemble, and in new ones of an earlier epoch (SERVICE-73, RESTORATION-22)',
   async (t) => {
     const { source, file } = await backUpLaterEpoch(t)
     for (const target of [source, await createRestorable(t, 3), await createRestorable(t, 1)]) {
@@ -123,7 +123,7 @@ run(
 
 // docs/upgrading.md has this step.
 run(
-  'SERVICE-73: a new backup saves the data after Apache’s restore of a later epoch, with moved logs',
+  'a new backup saves the data after Apache’s restore of a later epoch, with moved logs (SERVICE-73)',
   async (t) => {
     const { source, file } = await backUpLaterEpoch(t)
     await source.ensemble.kill(1, 2, 3)
@@ -158,7 +158,7 @@ run(
 // Advice: After a kill, run the operating system's `sync` before you start the server.
 // Advice: Stop a server that has failed to write its log. While the others have a leader, move this server's `version-2` folders away, and start it.
 run(
-  'BROADCAST-13, BROADCAST-63: a killed follower starts after sync, fails to write its log, and is emptied',
+  'a killed follower starts after sync, fails to write its log, and is emptied (BROADCAST-13, BROADCAST-63)',
   async (t) => {
     const ensemble = await createEnsemble(t, 3, [], logsToFile)
     await start(ensemble)
@@ -197,7 +197,7 @@ for (const [settings, snaps] of [
   [['snapshotSizeFactor=-1'], 1],
 ] as const)
   run(
-    `BROADCAST-34: with ${settings[0] ?? 'the defaults'}, a follower far behind gets ${snaps ? 'SNAP' : 'DIFF'}`,
+    `with ${settings[0] ?? 'the defaults'}, a follower far behind gets ${snaps ? 'SNAP' : 'DIFF'} (BROADCAST-34)`,
     async (t) => {
       const ensemble = await createEnsemble(t, 3, ['snapCount=100', 'preAllocSize=8', ...settings])
       await start(ensemble)
@@ -226,7 +226,7 @@ for (const [settings, snaps] of [
   )
 
 // Advice: We know of no workaround. Alert on `zk_digest_mismatches_count` in `mntr`.
-run('BROADCAST-58: the metric rises on a server whose snapshot has an uncommitted write', async (t) => {
+run('the metric rises on a server whose snapshot has an uncommitted write (BROADCAST-58)', async (t) => {
   const ensemble = await ChangingEnsemble.of(['apache', 'apache', 'apache'])
   t.teardown(() => ensemble.stop())
   const all = [1, 2, 3]
@@ -265,7 +265,7 @@ run('BROADCAST-58: the metric rises on a server whose snapshot has an uncommitte
 // Advice: To lower the risk, promote an observer by `reconfig` only while it serves and is up to date.
 // Advice: If you use `reconfig`, keep `zoo.cfg` and its dynamic files across restarts. Don't generate them again.
 run(
-  'RECONFIGURATION-40: a voter joins, an observer is promoted, and a voter leaves, with all precautions',
+  'a voter joins, an observer is promoted, and a voter leaves, with all precautions (RECONFIGURATION-40)',
   async (t) => {
     const ensemble = await ChangingEnsemble.of(['apache', 'apache', 'apache', 'apache'])
     t.teardown(() => ensemble.stop())
@@ -322,7 +322,7 @@ run(
   },
 )
 
-// docs/log-messages.md and docs/backup.md recommend these keys to a server that doesn't start.
+// docs/data/log-messages.md and docs/backup.md recommend these keys to a server that doesn't start.
 for (const [key, settings, hasSnapshot] of [
   ['snapshot.trust.empty=true', [], false],
   ['serializeLastProcessedZxid.enabled=false', ['digest.enabled=false'], true],

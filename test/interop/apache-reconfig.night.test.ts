@@ -1,4 +1,4 @@
-/** What Apache's servers do wrong when members change, without losing a write (docs/findings.md). */
+/** What Apache's servers do wrong when members change, without losing a write (docs/deviations.md). */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
@@ -13,7 +13,7 @@ import { ifInstalled } from '../support/skips.js'
 const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 const apaches = (count: number): readonly Kind[] => Array<Kind>(count).fill('apache')
 
-withApache('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follows another write', async (t) => {
+withApache('Apache’s joiner misses a reconfig that follows another write (RECONFIGURATION-24)', async (t) => {
   t.timeout(60_000)
   const ensemble = await ChangingEnsemble.dividedAt(apaches(3), [2])
   t.teardown(() => ensemble.stop())
@@ -37,7 +37,7 @@ withApache('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follows
 })
 
 withApache(
-  'RECONFIGURATION-85: Apache’s only voter stops serving when its quorum port changes',
+  'Apache’s only voter stops serving when its quorum port changes (RECONFIGURATION-85)',
   async (t) => {
     t.timeout(60_000)
     const ensemble = await ChangingEnsemble.of(apaches(1))
@@ -56,7 +56,7 @@ withApache(
 )
 
 withApache(
-  'BROADCAST-105: Apache’s server can’t return without reconfigEnabled and with another list',
+  'Apache’s server can’t return without reconfigEnabled and with another list (BROADCAST-105)',
   async (t) => {
     t.timeout(60_000)
     const ensemble = await ChangingEnsemble.of(apaches(4))

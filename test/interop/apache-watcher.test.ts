@@ -251,7 +251,7 @@ async function cleanUp(client: Client, root: string): Promise<void> {
 if (!isApacheInstalled) {
   skipMissing('WATCHER-10', 'zookeeper')
 } else {
-  test('WATCHER-10: random walks on Apache ZooKeeper come out as the model says', async (t) => {
+  test('random walks on Apache ZooKeeper come out as the model says (WATCHER-10)', async (t) => {
     t.timeout(120_000)
     const { port, stop } = await startApache()
     t.teardown(stop)

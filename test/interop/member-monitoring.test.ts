@@ -24,7 +24,7 @@ const figures = [
 ]
 const absent = [...absentCounters, ...absentSummaries]
 /** The section on the metrics that only zoospec has. */
-const waits = /## Waits.+?\n#+ /s.exec(readFileSync('docs/admin.md', 'utf8'))![0]
+const waits = /## Waits.+?\n#+ /s.exec(readFileSync('docs/running.md', 'utf8'))![0]
 
 /** The metric of a line of `mntr`: without the figure's prefix, and without the server or namespace that it is for. */
 const metricOf = (line: string): string =>

@@ -77,7 +77,7 @@ async function answersOf(port: number, sent: readonly Buffer[]): Promise<string[
 if (!isApacheInstalled) {
   skipMissing('odd requests', 'zookeeper')
 } else {
-  test('WIRE-42, WIRE-45, TREE-10 to TREE-83: odd requests come to the same as on Apache ZooKeeper', async (t) => {
+  test('WIRE-42, WIRE-45: odd requests come to the same as on Apache ZooKeeper', async (t) => {
     const apache = await startApache(undefined, [], ['-Dznode.container.checkIntervalMs=3600000'])
     t.teardown(() => apache.stop())
     const ours = await startServer({

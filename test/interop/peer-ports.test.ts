@@ -44,7 +44,7 @@ for (const [declare, [only, rules]] of rotate(withApache, Object.entries(known))
     t.is(code, 0, text)
     const broken = (JSON.parse(text) as JsonReport).results.filter(({ outcome }) => outcome === 'broken')
     t.deepEqual(broken.map(({ rule }) => rule).toSorted(), rules)
-    for (const { waived } of broken) t.regex(waived ?? '', /docs\/findings\.md#/)
+    for (const { waived } of broken) t.regex(waived ?? '', /docs\/deviations\.md#/)
   })
 }
 

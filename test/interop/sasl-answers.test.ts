@@ -105,7 +105,7 @@ for (const [line, expected] of Object.entries(exchanges)) {
   const lines = [...common, ...(line === '' ? [] : [line])]
   const title = line === '' ? 'by default' : `with ${line}`
 
-  test(`AUTHENTICATION-20 to AUTHENTICATION-42: the answers of zoospec ${title}`, async (t) => {
+  test(`AUTHENTICATION-20, AUTHENTICATION-23, AUTHENTICATION-24, AUTHENTICATION-42: the answers of zoospec ${title}`, async (t) => {
     const config = Object.fromEntries(lines.map((each) => each.split('=') as [string, string]))
     const file = { 'java.security.auth.login.config': jaasFile(t, users) }
     const server = await startServer({ config: { ...config, ...file } })
@@ -114,7 +114,7 @@ for (const [line, expected] of Object.entries(exchanges)) {
   })
 
   const apache = ifInstalled(isApacheInstalled, 'zookeeper', test)
-  apache(`AUTHENTICATION-20 to AUTHENTICATION-42: the answers of Apache ZooKeeper ${title}`, async (t) => {
+  apache(`the SASL answers of Apache ZooKeeper ${title}`, async (t) => {
     const server = await startApache(undefined, lines, [
       `-Djava.security.auth.login.config=${jaasFile(t, users)}`,
       allowsDigestMd5,

@@ -21,7 +21,7 @@ const curator: Program | undefined =
 const others: Readonly<Record<string, readonly (Program | undefined)[]>> = {
   kazoo: [kazoo, kazoo],
   Curator: [curator, curator],
-  // As docs/recipes.md tells users of kazoo.
+  // As docs/client.md tells users of kazoo.
   'both Curator and kazoo': [curator, kazoo && ((...args) => kazoo(...args, '-lock-'))],
 }
 

@@ -81,7 +81,7 @@ export class Repairer {
     } else throw new Error(`no such command: ${command}`)
   }
 
-  /** As docs/postmortem.md describes it. */
+  /** As docs/backup.md describes it. */
   private async repairByHand(): Promise<void> {
     const { ensemble, random } = this
     const trees = this.report.trees ?? []

@@ -1,4 +1,4 @@
-/** `docs/postmortem.md`, followed from servers that disagree to an ensemble that agrees. */
+/** `docs/backup.md`, followed from servers that disagree to an ensemble that agrees. */
 // runner: alone
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { runCli } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { archiveOf } from './known-incidents.js'
 
-const page = readFileSync('docs/postmortem.md', 'utf8')
+const page = readFileSync('docs/backup.md', 'utf8')
 const examples = [...page.matchAll(/^```console\n\$ npx zoospec (.*)\n([^]*?)^```$/gm)]
 
 test('each command prints what the page shows, and its advice repairs the ensemble', async (t) => {
@@ -44,8 +44,8 @@ test('each command prints what the page shows, and its advice repairs the ensemb
     await Promise.all(Array.from({ length: 130 }, () => client.setData('/', '')))
   }
   play(0, 1)
-  const advice = play(1, 1)
-  play(2, 1)
+  play(1, 1)
+  const advice = play(2, 1)
   play(3, 1)
 
   for (const sid of ensemble.sids) await ensemble.kill(sid)

@@ -25,14 +25,12 @@ const manifestIn = (folder: string) =>
 const withoutRules = (text: string): string =>
   text.replaceAll(/ \([A-Z]+-\d+(, [A-Z]+-\d+)*\)|(?<=\* )[A-Z]+-\d+: /g, '')
 
-/** Both manuals without what only the checkout has: rules, drawn machines, the checker, and links to other pages. */
+/** The manual without what only the checkout has: rules, drawn machines, the checker, and links to other pages. */
 function manual(): string {
-  const client = readFileSync(join(root, 'docs/client.md'), 'utf8')
-  const [recipes = ''] = readFileSync(join(root, 'docs/recipes.md'), 'utf8').split('\n## What is checked')
-  return withoutRules(`${client}\n${recipes}`)
-    .replace(/^\[Its rules\].*\n`npm run task pack:client`.*\n/m, '')
-    .replaceAll(/ ?\[Rules\]\([^)]+\)| \(`npm run [^)]+\)/g, '')
-    .replaceAll(/\]\((?:client|recipes)\.md(#[^)]+)\)/g, ']($1)')
+  return withoutRules(readFileSync(join(root, 'docs/client.md'), 'utf8'))
+    .replace(/^### Your own recipe\n[^]*?(?=^## )/m, '')
+    .replace(/ `npm run task pack:client`.*| Each has \[written rules\].*/g, '')
+    .replaceAll(/^`FAILOVERS=.*? simulations\. | The model checker accepts your own[^]*?\n```\n/gm, '')
     .replaceAll(/\[([^\]]+)\]\((?!https?:|#)[^)]+\)/g, '$1')
     .replaceAll('zoospec/client', 'zoospec-client')
 }

@@ -27,6 +27,7 @@ export const syntax = defineSyntax({
 http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, pass its dataDir instead.
 A running server of Apache ZooKeeper is refused: stop it, and pass its dataDir.
 The earlier files are kept in the directory version-2/replaced.ZXID.
+A large restore can take minutes, and holds the tree in memory. It times out only if the server is silent for a minute.
 Exit codes: 0: restored; 2: not restored, or the outcome is unknown because the leader changed meanwhile.`,
   positional: { min: 1, max: 2, missing: 'zoospec restore needs a FILE' },
   flags: {

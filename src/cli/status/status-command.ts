@@ -16,14 +16,16 @@ export const syntax = defineSyntax({
   usage: 'status [SERVER] [--alive] [--details] [--cert FILE --key FILE] [--timeout SECONDS]',
   about: `Prints the mode of a server: standalone, leader, follower, observer or read-only. SERVER is one of these:
   PORT, HOST:PORT          its port for clients, with or without TLS
-  zoo.cfg                  the file that it was started with
+  zoo.cfg                  the file that it was started with; with TLS, status then presents the server's own certificate
   http://127.0.0.1:8080    its admin server
 Without SERVER it queries the local server of zoospec serve, on the port that a container image's environment variables set, or else on 2181.
 If the server's current voters differ from those in its zoo.cfg, as they do after a reconfig, both lists are printed to standard error.
 Exit codes: 0: it serves clients; 1: it is alive, but has no quorum, can't commit, or doesn't report its mode; 2: it does not respond, or the arguments are wrong.`,
   positional: { max: 1 },
   flags: {
-    alive: flag.toggle('exit with 0 if the server responds, even if it has no quorum'),
+    alive: flag.toggle(
+      'exit with 0 if the server responds, even if it has no quorum; this needs no certificate',
+    ),
     details: flag.toggle('print the full reply: the last zxid, the number of znodes and more'),
     cert: flag.text('FILE', 'the client certificate, in PEM, for ports that require one'),
     key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),

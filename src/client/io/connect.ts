@@ -2,6 +2,7 @@
  * A ZooKeeper client: `import { connect } from 'zoospec/client'`.
  *
  * {@link connect} returns a {@link Client}, which has all operations and recipes. They fail with a {@link ZooKeeperError}.
+ * Monitoring tools can subscribe to `tracing:zookeeper:request` through `node:diagnostics_channel`.
  * @module
  */
 import type { ConnectionOptions } from 'node:tls'

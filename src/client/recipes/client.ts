@@ -77,7 +77,7 @@ export class Client extends ZooKeeperClient {
   }
 
   /**
-   * Like `lock`, but resolves to null if the lock is taken.
+   * Like `lock`, but resolves to null if the lock is taken. Pass a `signal` to keep it from waiting through an outage.
    * @throws OperationTimeout after four session timeouts with a connection and without a result, unless `quorumLease` is false
    * @throws ZooKeeperError as {@link Client.lock} does
    */

@@ -61,6 +61,8 @@ export class Lock extends Held {
 
   /**
    * Like {@link Client.multi}, but takes effect only while the lock is held, and once even if its reply is lost (LOCK-23).
+   * For that, it also creates an ephemeral marker znode, which Curator lists as a participant until the reply arrives. The
+   * limit on a session's ephemeral znodes allows some ten thousand such calls at once.
    * @throws NoNode if the lock is lost
    * @throws ConnectionLoss with the effect `unknown` if both the reply and the session are lost, or `done` if only the results
    * are lost

@@ -1,5 +1,5 @@
 /**
- * The broadcast protocol without I/O, for programs that bring their own disk, network and state: `docs/embedding-broadcast.md`.
+ * The broadcast protocol without I/O, for programs that bring their own disk, network and state: `docs/importing.md`.
  * @module
  */
 export { CommittedLog } from './committed-log.js'

@@ -1,4 +1,5 @@
 /** Generates `docs/configuration.md` from the tables of keys. */
+import { otherSources } from './configuration-sources.js'
 import { memberKeys, type OfferedKey, offeredKeys } from './config.js'
 import { knownKeys } from './known-keys.js'
 import { refusedKeys } from './refused-keys.js'
@@ -18,7 +19,7 @@ export function configurationPage(): string {
 
 - A line is \`key=value\`, in the syntax of Java properties. A boolean is \`true\` or \`false\`. If a key has several lines, the last one counts.
 - Apache's system property \`zookeeper.X\` is the key \`X\`. You can also write a key as \`zookeeper.X\` in the file, but that line counts only if there is no line for \`X\`. As in Apache ZooKeeper, such a line never grants permissions.
-- The flags \`--client-port\`, \`--data-dir\` and \`--admin-port\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
+- The flags \`--client-port\`, \`--data-dir\` and \`--admin-port\` override the file, and the file overrides [options for Java](#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](#variables-of-container-images).
 - The server doesn't start if it can't enforce a line that restricts access, or if a directory, port, tick, session timeout or server is invalid.
 - It doesn't start with a near miss of one of its keys, such as \`datadir\`, or with an unknown key that begins with \`ssl.\`. A near miss differs in capitals, punctuation, and up to two letters.
 - It ignores any other invalid line, with a warning. Each message names the line and the expected value.
@@ -86,6 +87,8 @@ The server warns about these keys of Apache's and ignores them. \`…\` stands f
 | key | reason |
 | --- | --- |
 ${grouped(knownKeys, ({ why }) => why)}
+
+${otherSources}
 `
 }
 

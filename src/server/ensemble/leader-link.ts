@@ -234,6 +234,7 @@ function ticksToReachLeader({ connectToLearnerMasterLimit, initLimit }: ServerCo
 const retryInterval = 10
 /** Milliseconds after a refusal. */
 const refusedInterval = 1000
+const noAnswer = 'no answer'
 
 interface Attempt {
   readonly clock: Clock
@@ -259,7 +260,7 @@ async function reachLeader(attempt: Attempt): Promise<readonly string[] | undefi
   const isNeeded = () => !hasConnected && !attempt.isOver()
 
   async function reach(address: PeerAddress): Promise<string> {
-    let why = 'no answer'
+    let why = noAnswer
     for (;;) {
       const left = until - clock.elapsed()
       if (left <= 0 || !isNeeded()) return why
@@ -275,7 +276,8 @@ async function reachLeader(attempt: Attempt): Promise<readonly string[] | undefi
         else link.close()
         return why
       } catch (error) {
-        why = reasonOf(error)
+        // An attempt in the last moments may time out before it learns anything.
+        if (why === noAnswer || until - clock.elapsed() > retryInterval) why = reasonOf(error)
         if (error instanceof PeerRefusal) interval = refusedInterval
       }
       await pause(clock, interval)

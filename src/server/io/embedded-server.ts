@@ -22,7 +22,10 @@ export interface EmbeddedServerOptions {
   readonly port?: number
   /** The address to listen on; 127.0.0.1 by default. */
   readonly host?: string
-  /** The folder for the data; by default a temporary one, which {@link EmbeddedServer.stop} deletes. */
+  /**
+   * The folder for the data, which the server never deletes. By default it uses a temporary one, which {@link EmbeddedServer.stop}
+   * or the exit of the process deletes. That one stays behind if a signal kills the process, because the server handles no signals.
+   */
   readonly dataDir?: string
   /**
    * Keys of `zoo.cfg`: `{ tickTime: 200, extendedTypesEnabled: true }`. Unlike in a file, `tickTime` defaults to 500

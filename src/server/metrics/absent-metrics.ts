@@ -1,6 +1,6 @@
 /**
  * Apache's metrics of parts that zoospec doesn't have. Prometheus gets them without values, because dashboards draw them;
- * `mntr` leaves them out. `docs/admin.md` has the reasons.
+ * `mntr` leaves them out.
  */
 import { alone, type Family, gauge } from './family.js'
 import { Summary } from './summary.js'

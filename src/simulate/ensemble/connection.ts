@@ -115,6 +115,11 @@ export class End implements Link {
     return this.isPaused && !this.isOver ? this.connection.network.queue.now : this.receivedAt
   }
 
+  /** Whether the other end is closed, and this end's program hasn't learnt that yet. */
+  get isHalfOpen(): boolean {
+    return this.other.isOver && !this.isOver
+  }
+
   get unsent(): number {
     const { capacity, socketBuffer } = this.connection.network
     return Math.max(0, this.queued - (socketBuffer === undefined ? capacity : this.buffered))

@@ -13,7 +13,10 @@ interface Wording {
   readonly end: string
 }
 
-const simulated: Wording = { notes: [], end: 'a loss of power' }
+const simulated: Wording = {
+  notes: ["These are zoospec's own servers, so the result says nothing about a variant's change."],
+  end: 'a loss of power',
+}
 
 export function formatFollowed(
   counterexample: Counterexample,

@@ -75,7 +75,7 @@ test('all its examples compile, as ES modules and from CommonJS, with the strict
     typeRoots: [],
   })
   const faults = ts.getPreEmitDiagnostics(program)
-  t.true(files.length > 12)
+  t.true(files.length >= 3)
   t.is(ts.formatDiagnostics(faults, { ...ts.sys, getCanonicalFileName: String, getNewLine: () => '\n' }), '')
 })
 

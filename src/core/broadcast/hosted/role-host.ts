@@ -1,6 +1,6 @@
 /**
  * The settings and callbacks that leaders and learners share. The host is the program that runs such a role: see
- * `docs/embedding-broadcast.md`.
+ * `docs/importing.md`.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'

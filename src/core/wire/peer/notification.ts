@@ -33,7 +33,7 @@ const configAt = 44
 
 /** The bytes of a message of version 2, without the length before it. */
 export function notificationBytes(notification: Omit<Notification, 'version'>): Buffer {
-  const config = Buffer.from(notification.config ?? '')
+  const config = Buffer.from(notification.config ?? '') // ELECTION-78
   const bytes = Buffer.alloc(configAt + config.length)
   bytes.writeInt32BE(peerStates.indexOf(notification.state), 0)
   bytes.writeBigInt64BE(notification.leader, 4)

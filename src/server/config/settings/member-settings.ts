@@ -10,7 +10,7 @@ const peerSecuritySettings = {
   /** TLS-60 */
   sslQuorum: flag('sslQuorum', false, {
     about:
-      'Whether this server connects to the others by TLS, and accepts only TLS from them. [Securing an ensemble](security.md#securing-an-ensemble) has the steps.',
+      'Whether this server connects to the others by TLS, and accepts only TLS from them. [Securing an ensemble](running.md#securing-an-ensemble) has the steps.',
   }),
   /** TLS-61 */
   portUnification: flag('portUnification', false, {

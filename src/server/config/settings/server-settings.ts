@@ -92,7 +92,7 @@ const saslSettings = {
   jaasFile: optional('java.security.auth.login.config', {
     expects: 'the path of a file',
     about:
-      'The JAAS file with users and passwords, or with a key for Kerberos. See [Authenticating clients](security.md#authenticating-clients).',
+      'The JAAS file with users and passwords, or with a key for Kerberos. Kafka’s `PlainLoginModule` and `ScramLoginModule` can replace `DigestLoginModule`, and `${NAME}` stands for the value of the option `-DNAME`. See [Authenticating clients](running.md#authenticating-clients).',
   }),
   saslSection: text('sasl.serverconfig', 'Server', {
     expects: 'the name of a section',
@@ -162,7 +162,7 @@ const metricsSettings = {
     default: `${javaPackage}impl.DefaultMetricsProvider`,
     expects: Object.keys(providers).join(' or '),
     about:
-      'Whether [Prometheus](admin.md#metrics) can read the metrics by HTTP: `org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` allows it. The word `mntr` always has them.',
+      'Whether [Prometheus](running.md#metrics) can read the metrics by HTTP: `org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` allows it. The word `mntr` always has them.',
     read: (value) => providers[value],
   }),
   metricsPort: int('metricsProvider.httpPort', 7000, {
@@ -196,7 +196,7 @@ const adminSettings = {
   /** Null if no line decides. Use `hasAdmin`. */
   adminEnabled: flag<boolean | null>('admin.enableServer', null, {
     default: 'true if `admin.serverPort` is set',
-    about: 'Whether the server offers [commands and a page](admin.md) by HTTP.',
+    about: 'Whether the server offers [commands and a page](running.md#the-admin-server) by HTTP.',
   }),
   adminPort: int('admin.serverPort', -1, {
     max: 65_535,
@@ -237,7 +237,8 @@ const adminSettings = {
     about: 'Milliseconds between two commands `snapshot`, and between two `restore`.',
   }),
   auditEnabled: flag('audit.enable', false, {
-    about: 'Whether each change of the data is logged with its client, by the logger `audit`.',
+    about:
+      'Whether each change of the data is logged with its client, by the logger `audit`, whatever `--log-level` is.',
   }),
 }
 

@@ -101,9 +101,9 @@ const unknown =
   'When a leader serves again, save its data with zoospec backup --out NEW, and compare them: zoospec snapshot diff FILE NEW'
 
 function reasonIn({ statusCode }: IncomingMessage, text: string): string {
-  const reason = errorIn(text) ?? (text.trim().slice(0, 300) || 'no reason given; its log has it')
-  const key = keysByStatus[statusCode!]
-  return `(status ${statusCode}): ${reason}${key === undefined || reason.includes('admin.') ? '' : `; ${key}`}`
+  const body = text.trim().slice(0, 300) || 'no reason given; its log has it'
+  const reason = errorIn(text) ?? [body, keysByStatus[statusCode!] ?? []].flat().join('; ')
+  return `(status ${statusCode}): ${reason}`
 }
 
 /** Apache's server answers these without a reason. */
