@@ -81,7 +81,7 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
   return [
     `${paint.strong(heading)}  ${paint.faint(at(place))}`,
     ...Object.entries(cells).flatMap(([name, cell]) =>
-      wrapWords(cell, width - column - 4).map(
+      markdownLines(cell, width - column - 4).map(
         (line, number) => `  ${paint.faint(padTo(number === 0 ? name : '', column))}  ${line}`,
       ),
     ),

@@ -78,6 +78,10 @@ test('a known bug is found by the number of its report', (t) => {
     t.regex(explain(asked).text, /^Known bugs [^]*A follower stores the epoch[^]*BROADCAST-47/)
 })
 
+test("a table's row shows the text of its links, without their addresses", (t) => {
+  t.regex(explain('4643').text, /\n {2}variant +zookeeper-4643\n/)
+})
+
 test('a bug that only a deviation names is found by its number', (t) => {
   for (const asked of ['ZOOKEEPER-5094', '5094'])
     t.regex(explain(asked).text, /^BROADCAST-64 [^]*ZOOKEEPER-5094/)
