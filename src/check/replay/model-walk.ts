@@ -133,7 +133,10 @@ export class ModelWalk<State = unknown, Action = unknown> {
     const way = this.wayToGoal(goalStates)
     this.hasGivenUp ||= way === 'given up'
     if (goal === undefined || typeof way === 'string') return null
-    const found = `the goal holds in none of the ${way} states that can follow without a fault`
+    const found =
+      way === 1
+        ? "the goal doesn't hold, and no other state can follow without a fault"
+        : `the goal holds in none of the ${way} states that can follow without a fault`
     return { kind: 'goal', rule: goal.rule, name: goal.name, found }
   }
 

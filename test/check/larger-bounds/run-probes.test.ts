@@ -13,24 +13,24 @@ const probes = [1, 2, 3, 4, 5, 6].map((servers) => firstStates({ servers, lease:
 
 /** Earlier probes take longer. */
 async function runWith(workers: number) {
-  let [running, mostAtOnce] = [0, 0]
+  let [running, maxRunning] = [0, 0]
   const on: Engine = {
     ...smallEngine(),
     async runCheck(request, _options, onProgress, stop) {
-      mostAtOnce = Math.max(mostAtOnce, ++running)
+      maxRunning = Math.max(maxRunning, ++running)
       for (let turn = Number(request.bounds['servers']); turn < 7; turn++) await nextTurn()
       running--
       return smallEngine().runCheck(request, oneThread, onProgress, stop)
     },
   }
   const outcomes = await probeAll(subject, probes, { on, workers, signal })
-  return { mostAtOnce, found: outcomes.map(({ bounds, broken }) => [bounds['servers'], broken !== null]) }
+  return { maxRunning, found: outcomes.map(({ bounds, broken }) => [bounds['servers'], broken !== null]) }
 }
 
 for (const workers of [1, 2, 6])
   test(`${workers} workers run as many probes at once, and the first violation of the plan counts`, async (t) => {
     t.deepEqual(await runWith(workers), {
-      mostAtOnce: workers,
+      maxRunning: workers,
       found: [
         [1, false],
         [2, false],

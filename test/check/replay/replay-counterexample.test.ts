@@ -102,6 +102,13 @@ test('a goal that no path reaches any more is a violation, looked for when it is
   })
 })
 
+test('a goal that fails in a state without successors is reported without a count of states', (t) => {
+  const walk = new ModelWalk(counter(1, 2))
+  walk.start()
+  walk.step(1)
+  t.is(walk.violation(true)?.found, "the goal doesn't hold, and no other state can follow without a fault")
+})
+
 test('the initial state that matches the recording is chosen', (t) => {
   const walk = new ModelWalk(counter(undefined, undefined))
   t.deepEqual(walk.start({ count: '10' }), { count: '10' })
