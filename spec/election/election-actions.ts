@@ -45,7 +45,7 @@ export function beginRound(context: ElectionContext, { history }: On<'START' | '
 }
 
 /** Begins the next round as a server that may have lost its data (ELECTION-22). */
-export function abstain(context: ElectionContext): Change {
+export function beginRoundAsEmpty(context: ElectionContext): Change {
   const history = { zxid: unknownZxid, peerEpoch: 0 }
   return beginRound({ ...context, vote: context.last }, { type: 'LOOK', history })
 }

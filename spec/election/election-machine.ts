@@ -44,7 +44,7 @@ const electionSetup = setup({
   },
   actions: {
     beginRound: does<'START' | 'LOOK'>(actions.beginRound),
-    abstain: does(actions.abstain),
+    beginRoundAsEmpty: does(actions.beginRoundAsEmpty),
     nominate: does(actions.nominate),
     tellAll: does(actions.tellAll),
     adopt: does<'NOTIFICATION'>(actions.adopt),
@@ -136,7 +136,7 @@ const electionConfig = {
           {
             guard: 'disprovesNewEnsemble',
             target: '.counting',
-            actions: 'abstain',
+            actions: 'beginRoundAsEmpty',
             description: 'it is empty, and others have had a leader: it may have lost its data',
             meta: { rule: 'ELECTION-22', clause: 'b' },
           },

@@ -42,7 +42,7 @@ export const electionMachine = setupMethods<VoterState, ElectionEvent>().createM
           {
             guard: 'disprovesNewEnsemble',
             target: '.counting',
-            actions: 'abstain',
+            actions: 'beginRoundAsEmpty',
             meta: { rule: 'ELECTION-22' },
           },
           // The sender is in an earlier round. The answer lets it catch up.

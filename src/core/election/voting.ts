@@ -186,7 +186,7 @@ export class VoterState {
   }
 
   /** ELECTION-22: begins the next round as a server that may have lost its data. */
-  abstain(): void {
+  beginRoundAsEmpty(): void {
     this.abandonRound()
     this.beginRound({ history: { zxid: unknownZxid, peerEpoch: 0n } })
   }
