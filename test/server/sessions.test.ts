@@ -28,7 +28,7 @@ test('SESSION-16, SESSION-17, SERVICE-50: a new session is answered when its cre
   }
 })
 
-test('SESSION-18, SESSION-19: the response has version 0, the timeout, the id, the password, and 0 for read-only', (t) => {
+test('SESSION-14, SESSION-18, SESSION-19: the response has version 0, the timeout, the id, the password, and 0 for read-only', (t) => {
   const bench = new Bench({ tickTime: 1000 })
   bench.greet(1, { protocolVersion: 7, timeOut: 1_000_000 })
   bench.durable()
@@ -152,6 +152,7 @@ test('SESSION-61, SESSION-64: a closeSession takes effect although its connectio
   t.not(bench.core.state.tree.get('/e'), undefined)
   bench.durable()
   t.is(bench.core.state.tree.get('/e'), undefined)
+  t.false(bench.core.context.parts.sessions.has(sessionId))
   bench.greet(2, { sessionId, passwd: passwordOf(sessionId) })
   t.is(bench.frames(2)[0]!.readInt32BE(4), 0)
 })

@@ -36,6 +36,21 @@ test('BROADCAST-59, BROADCAST-62: a leader pings twice a tick, drops silent lear
   t.is(rig.whys.at(-1), 'lost the quorum: left are servers 1')
 })
 
+test('BROADCAST-82: a learner gets no PING during discovery, where it has no rule for one', (t) => {
+  const rig = established()
+  rig.connect(2)
+  let now = 0
+  for (const message of [info(2, 0), accepted]) {
+    now = pass(rig, now, 1, () => rig.say(3, { type: 'PING', touched: [] }))
+    t.false(rig.streamOf(2).includes('PING'))
+    rig.say(2, message)
+  }
+  rig.snapshotSent(2)
+  rig.say(2, epochAck)
+  pass(rig, now, 1)
+  t.true(rig.streamOf(2).includes('PING'))
+})
+
 test('BROADCAST-62: a process that was stopped has not been left alone for so long', (t) => {
   const rig = established()
   for (let hour = 0; hour < 8; hour++) rig.leader.tick(hour * 3_600_000)

@@ -154,10 +154,30 @@ test('BROADCAST-63, ENSEMBLE-22: after the leader’s death another one has all 
   await same(t, members)
 })
 
-test('BROADCAST-65, BROADCAST-67, BROADCAST-68, BROADCAST-91: invalid learners are disconnected, and the ensemble continues', async (t) => {
+const info = (sid: bigint, acceptedEpoch = 1) =>
+  learnerPacket({ type: 'FOLLOWERINFO', sid, acceptedEpoch, protocolVersion: 0x10000, configVersion: 0n })
+
+/** Sends bytes to a server's quorum port, and waits until the connection is refused or closed. */
+async function untilRefused(members: Members, sid: number, what: string, bytes: Buffer): Promise<void> {
+  const socket = connectSocket({ port: members.quorumPort(sid), host: '127.0.0.1' })
+  socket.on('error', () => {})
+  socket.write(bytes)
+  await until(`${what} is refused`, () => socket.closed)
+}
+
+test('BROADCAST-65: a follower refuses learners, even if it has led before', async (t) => {
   const members = await Members.serving(t, 3, { steered })
-  const info = (sid: bigint, acceptedEpoch = 1) =>
-    learnerPacket({ type: 'FOLLOWERINFO', sid, acceptedEpoch, protocolVersion: 0x10000, configVersion: 0n })
+  for (const sid of [1, 2]) await members.kill(sid)
+  await until('the leader looks again', () => members.looking.has(3))
+  await members.start(2)
+  members.elect(2, 3)
+  await members.untilServing(2, 3)
+  await untilRefused(members, 3, 'a learner', info(1n))
+  t.is(members.server(3).mode, 'following')
+})
+
+test('BROADCAST-67, BROADCAST-68, BROADCAST-91: invalid learners are disconnected, and the ensemble continues', async (t) => {
+  const members = await Members.serving(t, 3, { steered })
   const huge = Buffer.alloc(16)
   huge.writeInt32BE(3)
   huge.writeInt32BE(0x7fff_ffff, 12)
@@ -175,16 +195,7 @@ test('BROADCAST-65, BROADCAST-67, BROADCAST-68, BROADCAST-91: invalid learners a
       configVersion: 0n,
     }),
   }
-  for (const [what, bytes] of Object.entries(strangers)) {
-    const socket = connectSocket({ port: members.quorumPort(3), host: '127.0.0.1' })
-    socket.on('error', () => {})
-    const closed = new Promise<void>((resolve) => socket.once('close', () => resolve()))
-    socket.write(bytes)
-    await Promise.race([
-      closed,
-      new Promise((_, reject) => setTimeout(reject, 30_000, new Error(`${what} is kept`)).unref()),
-    ])
-  }
+  for (const [what, bytes] of Object.entries(strangers)) await untilRefused(members, 3, what, bytes)
   const one = await members.client(1)
   t.is((await one.request(createWithData('/still'))).err, 0)
   t.deepEqual(
