@@ -129,12 +129,12 @@ class WorkloadProcess {
     for (let line = await this.lines.next(); line.done !== true; line = await this.lines.next()) {
       const [word, subject = '', why = ''] = line.value.split('\t')
       if (word === 'done') return broken
-      if (word === 'failed') broken.push({ library: this.library, part: subject, why })
-      if (word === 'cut' || word === 'mend') {
+      if (word === 'broken') broken.push({ library: this.library, part: subject, why })
+      else if (word === 'cut' || word === 'mend') {
         const relay = relays.find((each) => each.port === Number(subject))!
         relay.isSilent = word === 'cut'
         relay.cut()
-      }
+      } else throw new Error(`The workload of ${this.library} printed an unknown line: ${line.value}`)
     }
     throw new Error(`The workload of ${this.library} ended without a result: ${this.errors}`)
   }
