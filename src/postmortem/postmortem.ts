@@ -10,7 +10,7 @@ import { explainDifferences } from './findings/differences.js'
 import { failingStarts } from './findings/failing-starts.js'
 import { fault, finding } from './findings/finding.js'
 import { goneWrites } from './findings/gone-writes.js'
-import { gravestFirst } from './findings/kinds.js'
+import { worstFirst } from './findings/kinds.js'
 import { type DiagnosedEvidence, chooseKeptTree } from './kept-tree.js'
 import { sidesOf } from './log-traces.js'
 import { absentMembers, differentLists } from './members.js'
@@ -106,7 +106,7 @@ function findAll(lost: Report['lost'], open: Report['lost'], evidence: Evidence)
   }))
   const orphan = orphans.find(({ path }) => !evidence.differing.has(path))
   if (orphan !== undefined) all.push(fault(orphan.servers, evidence.target, { ...orphan, kind: 'orphan' }))
-  return { all: all.sort(gravestFirst), explained, orphans }
+  return { all: all.sort(worstFirst), explained, orphans }
 }
 
 /** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */

@@ -15,7 +15,7 @@ import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
 import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import { findingsOf, type Result, type Suite } from '../../conform/suite/result.js'
-import { isWorse, shareWaivers, verdictOf, withGravestFirst } from '../../conform/suite/verdict.js'
+import { isWorse, shareWaivers, verdictOf, withWorstFirst } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
 import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
@@ -90,7 +90,7 @@ export function compared(run: RunResults): readonly Result[] {
   const { baseline, waivers } = run
   const results = classify(run)
   return (baseline?.compare({ results, waivers }).results.slice(0, results.length) ?? results).map((each) =>
-    withGravestFirst(each, waivers),
+    withWorstFirst(each, waivers),
   )
 }
 
@@ -103,7 +103,7 @@ const prepareComparison = (run: Run): ComparedRun => ({
 export function validateRun(run: Run): Report {
   const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
   const comparison = baseline?.compare(prepareComparison(run))
-  const results = (comparison?.results ?? classify(run)).map((each) => withGravestFirst(each, waivers))
+  const results = (comparison?.results ?? classify(run)).map((each) => withWorstFirst(each, waivers))
   const cases = results.slice(0, run.results.length)
   const isIncomplete =
     isPartial ||

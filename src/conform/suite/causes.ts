@@ -12,7 +12,7 @@ export interface Cause {
   /** A description without case-specific values. */
   readonly text: string
   readonly rule: string
-  /** The case that shows it best, among those of its gravest class. */
+  /** The case that shows it best, among those of its most important class. */
   readonly example: Result
   /** All cases that it breaks, the example among them, in the order of the suite. */
   readonly results: readonly Result[]
@@ -43,9 +43,9 @@ function causeOf(results: readonly FailedResult[], all: readonly Result[], waive
   // The cases that count as tested: those about the violated rule, or else those that failed only at their last step.
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const byClass = groupBy(results, (each) => rankOfClass(classOf(each)))
-  const gravest = byClass.get(Math.min(...byClass.keys()))!
-  const fitting = gravest.filter((each) => reached.includes(each))
-  const example = shortest(ofMostFrequentRule(fitting.length > 0 ? fitting : gravest))
+  const worst = byClass.get(Math.min(...byClass.keys()))!
+  const fitting = worst.filter((each) => reached.includes(each))
+  const example = shortest(ofMostFrequentRule(fitting.length > 0 ? fitting : worst))
   const { why, cause } = example.deviation
   const tested = new Set([example, ...reached])
   const ended = results.filter(

@@ -139,8 +139,8 @@ const isViolation = (result: Result, waivers: Waivers): boolean =>
 export const failsRun = (result: Result, waivers: Waivers): boolean =>
   isWorse(result) || isViolation(result, waivers)
 
-/** Lets the gravest of a case's failures stand for the case. */
-export function withGravestFirst(result: Result, waivers: Waivers): Result {
+/** Lets the worst of a case's failures stand for the case. */
+export function withWorstFirst(result: Result, waivers: Waivers): Result {
   if (result.further === undefined) return result
   const rank = (each: Result) =>
     Number(failsRun(each, waivers)) + Number(excuseOf(each, waivers) === undefined)

@@ -267,5 +267,5 @@ export function describe<K extends Kind>(finding: Finding<K>): Description {
 
 const order = Object.keys(kinds)
 
-export const gravestFirst = (one: Finding, other: Finding): number =>
+export const worstFirst = (one: Finding, other: Finding): number =>
   Number(other.isCertain) - Number(one.isCertain) || order.indexOf(one.kind) - order.indexOf(other.kind)

@@ -78,9 +78,9 @@ export function statusOf(result: Result, waivers: Waivers): string | undefined {
 
 export function observe(run: ObservedRun): ReadonlyMap<string, Entry> {
   const all = suites.flatMap((suite) => observeSuite(suite, run))
-  const gravest = (own: readonly Entry[]) =>
+  const worst = (own: readonly Entry[]) =>
     own.reduce((a, b) => (bySeverity.indexOf(b.value) > bySeverity.indexOf(a.value) ? b : a))
-  return new Map([...groupBy(all, keyOf)].map(([key, own]) => [key, gravest(own)]))
+  return new Map([...groupBy(all, keyOf)].map(([key, own]) => [key, worst(own)]))
 }
 
 function observeSuite(suite: Suite, { results, waivers, behaviours, without = [] }: ObservedRun): Entry[] {

@@ -23,7 +23,7 @@ import { isZnodeDetail } from './wrong-details.js'
 
 /**
  * Names the mistake in an `output` that the client `from` has received. `head` is what the spec expects next for it, if anything.
- * @param field the wrong field to name; by default the gravest
+ * @param field the wrong field to name; by default the worst
  */
 export function unexpectedOutput(
   spec: ParallelSpec,

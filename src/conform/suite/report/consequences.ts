@@ -19,7 +19,7 @@ const ofClause =
 
 const neverExpires = ofClause('SERVICE-56', /^never-expires/)
 
-/** The gravest come first. */
+/** The worst come first. */
 const harms: readonly Harm[] = [
   { matches: isCrash },
   { matches: ofClause('SERVICE-61a', /^child-reaped/), text: "Curator's lock can have two holders" },

@@ -58,7 +58,7 @@ export interface ClassScore {
   readonly judged: number
   /** Its cases that passed. */
   readonly passed: number
-  /** The failed cases whose gravest failure is of this class, so that each counts once. */
+  /** The failed cases whose worst failure is of this class, so that each counts once. */
   readonly failed: number
   /** Its cases that were not selected, skipped or not reached. */
   readonly notRun: number

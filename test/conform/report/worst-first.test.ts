@@ -1,4 +1,4 @@
-/** Every format shows the gravest failure first, and in words. */
+/** Every format shows the worst failure first, and in words. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { wrongField } from '../../../src/conform/suite/oracle/wrong-output.js'
@@ -32,7 +32,7 @@ test('the first line, the transcripts, the table and JSON rank problems by harm,
   )
 })
 
-test('the gravest failure of a case stands for it in JSON and JUnit, unless it is waived', (t) => {
+test('the worst failure of a case stands for it in JSON and JUnit, unless it is waived', (t) => {
   const result = joinFindings([exact, harmful, essential].map((each) => each('one')))
   const shown = (...args: string[]) => {
     const file = temporaryFile(t, 'junit.xml', '')
