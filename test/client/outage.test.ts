@@ -65,7 +65,8 @@ for (const [name, call] of Object.entries(calls))
     }
   })
 
-test('CLIENT-25: a release during an outage completes when the session ends', async (t) => {
+// Serial, because taking a lock needs a reply within a fifth of the session timeout, and the other tests' servers share this process.
+test.serial('CLIENT-25: a release during an outage completes when the session ends', async (t) => {
   await using server = await startServer({ config: { tickTime: 500 } })
   const client = await connect(server.address, { sessionTimeout: 3000 })
   await client.queue('/jobs').put('x')
