@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24 # trusted publishing needs npm 11.5.1 or later
+          node-version: 26
       - run: npm ci
       - run: npm run check
       - run: npm test -- test/tools/build/pack-client.long.test.ts

@@ -49,7 +49,7 @@ jobs:
           cache: maven
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 22
+          node-version: 26
       - name: Build zoospec
         run: npm ci
         working-directory: zoospec

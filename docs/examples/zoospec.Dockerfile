@@ -1,6 +1,6 @@
 # An image of zoospec, for Docker or Podman. In the top directory of a clone, write a .dockerignore that lists
 # node_modules and dist, and run: docker build -f docs/examples/zoospec.Dockerfile .
-FROM docker.io/library/node:24-slim
+FROM docker.io/library/node:26-slim
 WORKDIR /zoospec
 COPY . .
 RUN npm ci && npm prune --omit=dev --ignore-scripts && install -d -o node /data /datalog /conf

@@ -68,7 +68,7 @@ ${doors.map(([who, address]) => `<a href="${address}">${who}</a>`).join('\n')}
 <h2 id="uses">What you can do with zoospec</h2>
 ${cards(uses)}
 <h2 id="getting-started">Getting started</h2>
-<p>In a clone of zoospec, with Node.js 20.19 or newer, install it and start a server on 127.0.0.1:2181:</p>
+<p>In a clone of zoospec, with Node.js 26 or newer, install it and start a server on 127.0.0.1:2181:</p>
 <pre tabindex="0"><code>npm ci &amp;&amp; npm start</code></pre>
 <h2 id="diagrams">Five state machines</h2>
 <p>A server consists of five state machines around <a href="tree.html">the tree</a>. Each has a page with its diagrams and rules, and <a href="diagrams.html">Diagrams</a> shows them together.</p>

@@ -75,7 +75,7 @@ for (const out of [undefined, 'gone.test.ts']) {
       t.is(compiled.status, 0, compiled.stdout)
       return
     }
-    const ava = resolve('node_modules/ava/entrypoints/cli.mjs')
+    const ava = resolve('node_modules/ava/entrypoints/cli.js')
     const fails = run(path, ava, test)
     t.is(fails.status, 1, fails.stdout)
     t.regex(fails.stdout, /1 test failed/)

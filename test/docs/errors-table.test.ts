@@ -2,7 +2,7 @@
 // runner: computes, large
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import { ErrorCode, errorName } from '../../spec/vocabulary/index.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
@@ -23,13 +23,13 @@ test('The table of errors has every error of the vocabulary', (t) => {
 })
 
 /** Operations that the tree's model refused, by the error. Of a multi, the part that failed. */
-function refusals(): Map<number, Set<string>> {
+async function refusals(): Promise<Map<number, Set<string>>> {
   const seen = new Map<number, Set<string>>()
   const note = (err: number, op: string): void => {
     if (err === ErrorCode.Ok || err === ErrorCode.RuntimeInconsistency) return
     seen.set(err, (seen.get(err) ?? new Set()).add(op))
   }
-  for (const [settings, requests] of fc.sample(walk, { seed: 7, numRuns: 3000 })) {
+  for (const [settings, requests] of await fc.sample(walk, { seed: 7, numRuns: 3000 })) {
     let tree = initialRequests.reduce(
       (before, asked, at) =>
         evaluate(before, asked, initialClient, { zxid: BigInt(at + 1), now: at }, settings).tree,
@@ -44,8 +44,8 @@ function refusals(): Map<number, Set<string>> {
   return seen
 }
 
-test('The table names exactly the operations that return each error of the tree', (t) => {
-  const seen = refusals()
+test('The table names exactly the operations that return each error of the tree', async (t) => {
+  const seen = await refusals()
   t.true(seen.size >= 10)
   for (const [err, ops] of seen) {
     const { answeredTo } = rows.find(({ code }) => code === err)!

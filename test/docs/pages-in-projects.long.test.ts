@@ -65,7 +65,7 @@ await server.stop()
 export { address }
 `,
   )
-  const flags = '--noEmit --strict --module nodenext --moduleResolution nodenext --target es2023 --lib es2023,ESNext.Disposable --types node'
+  const flags = '--noEmit --strict --module nodenext --moduleResolution nodenext --target es2025 --lib es2025,ESNext.Disposable --types node'
   t.is(project.run(resolve('node_modules/typescript-7/bin/tsc'), ...flags.split(' '), 'typed.ts'), 'passed')
 })
 

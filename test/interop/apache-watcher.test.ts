@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ErrorCode, type Request, type WatcherEvent } from '../../spec/vocabulary/index.js'
 import { effectFor, fire, forget, noWatches, watch, type Watches } from '../../spec/watcher/watcher-model.js'
 import type { Change } from '../../spec/tree/tree-types.js'
@@ -257,10 +257,10 @@ if (!isApacheInstalled) {
     t.teardown(stop)
     let walks = 0
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
         await walk(port, `/walk${walks++}`, steps)
       }),
-      { numRuns: runs(60), interruptAfterTimeLimit: 60_000, markInterruptAsFailure: true },
+      { numRuns: runs(60), plugins: [fc.interruptAfterTimeLimit(60_000, { failOnInterrupt: true })] },
     )
     t.true(walks >= runs(60))
   })

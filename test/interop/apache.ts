@@ -20,6 +20,7 @@ import {
 import { newFolder, removeFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
 import type { TemporaryServer } from '../support/server.js'
+import { findProgram } from '../support/find-program.js'
 
 /** The release that tests run unless they name one: `APACHE=3.8.7 npm test` takes another. */
 export const apacheRelease = chosenRelease(process.env.APACHE ?? currentRelease)
@@ -35,7 +36,7 @@ export const isAtLeast = (release: ApacheRelease): boolean =>
   apacheReleases.indexOf(apacheRelease) >= apacheReleases.indexOf(release)
 
 export const apacheClassPath = apacheJars(apacheRelease).join(':')
-export const java = '/usr/bin/java'
+export const java = findProgram('java')
 
 /** Written by `archive-classes.ts`. Java ignores one of other jars. */
 export const classArchive = (release: ApacheRelease): string =>

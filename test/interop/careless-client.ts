@@ -118,7 +118,7 @@ async function useCarelessly(servers: string, seed: number): Promise<void> {
     await rest.ended
   }
   await client?.close()
-  if (process.connected) process.disconnect()
+  if (process.connected) process.disconnect?.()
   setTimeout(() => {
     console.error('kept alive by', process.getActiveResourcesInfo())
     process.exit(1)

@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { propertiesOfJavaOptions } from '../../src/server/config/environment/java-options.js'
 import { temporaryFolder } from '../support/folders.js'
 import { runs, seed } from '../support/runs.js'
 import { ifInstalled } from '../support/skips.js'
 import { java } from './apache.js'
 
-const withJava = ifInstalled(existsSync(java), 'default-jdk-headless', test)
+const withJava = ifInstalled(existsSync(java), 'JDK', test)
 
 const textOf = (...parts: readonly string[]) =>
   fc.array(fc.constantFrom(...parts), { maxLength: 4 }).map((chosen) => chosen.join(''))
@@ -67,7 +67,7 @@ const ways = [
 ] as const
 
 for (const [variable, reference, texts] of ways)
-  withJava(`${variable}${reference ? `=${reference}FILE` : ''} is split as Java splits it`, (t) => {
+  withJava(`${variable}${reference ? `=${reference}FILE` : ''} is split as Java splits it`, async (t) => {
     const file = join(temporaryFolder(t), 'some options')
     const agrees = fc.property(texts, (text) => {
       writeFileSync(file, text)
@@ -77,5 +77,5 @@ for (const [variable, reference, texts] of ways)
       )
       deepStrictEqual(ours, askJava(environment))
     })
-    t.notThrows(() => fc.assert(agrees, { seed, numRuns: runs(reference === '@' ? 100 : 25) }))
+    await t.notThrowsAsync(() => fc.assert(agrees, { seed, numRuns: runs(reference === '@' ? 100 : 25) }))
   })

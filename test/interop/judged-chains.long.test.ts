@@ -9,9 +9,10 @@ import { namedHosts } from '../support/named-hosts.js'
 import { apacheClassPath, isApacheInstalled } from './apache.js'
 import { run } from './stock.js'
 import { ifInstalled, skipMissing } from '../support/skips.js'
+import { findProgram } from '../support/find-program.js'
 
-const java = '/usr/bin/java'
-if (!existsSync(java)) skipMissing('Java’s trust stores', 'default-jdk-headless')
+const java = findProgram('java')
+if (!existsSync(java)) skipMissing('Java’s trust stores', 'JDK')
 else
   test('TLS-23, TLS-24, TLS-25: Java accepts what the table says', async (t) => {
     const folder = temporaryFolder(t)

@@ -44,7 +44,7 @@ async function converse(port: number, sent: readonly Buffer[]): Promise<Buffer[]
   let awaited = sendBurst()
   const frames: Buffer[] = []
   let rest = Buffer.alloc(0)
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     rest = Buffer.concat([rest, chunk])
     while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
       const frame = rest.subarray(4, 4 + rest.readInt32BE(0))

@@ -9,6 +9,7 @@ import { Authority, extendedKeyUsage } from '../support/certificates.js'
 import { temporaryFolder } from '../support/folders.js'
 import { run } from './stock.js'
 import { skipMissing } from '../support/skips.js'
+import { findProgram } from '../support/find-program.js'
 
 const past = [2001, 2010] as const
 
@@ -30,8 +31,8 @@ const stores: readonly (readonly string[])[] = [
   'zk1 zk2 zk3 ca root x y z w v u'.split(' ').map((name) => `${name}=good`),
 ]
 
-const java = '/usr/bin/java'
-if (!existsSync(java)) skipMissing('Java’s key stores', 'default-jdk-headless')
+const java = findProgram('java')
+if (!existsSync(java)) skipMissing('Java’s key stores', 'JDK')
 else
   test('TLS-26: a server shows the certificates that Java would show', async (t) => {
     const folder = temporaryFolder(t)

@@ -14,6 +14,7 @@ import {
   python as pinnedPython,
 } from '../../tools/install/client-libraries.js'
 import { temporaryFolder } from '../support/folders.js'
+import { findProgram } from '../support/find-program.js'
 
 /** Options that halve the time of a Java program that runs briefly. */
 const briefJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const
@@ -79,8 +80,8 @@ export const python = [pinnedPython].find((path) => existsSync(path))
 
 /** The command that runs a Java source file with Curator, if that is installed. */
 export const curatorCommand =
-  isCuratorInstalled && existsSync('/usr/bin/javac')
-    ? (['/usr/bin/java', ...briefJava, '-cp', curatorJars.join(':')] as const)
+  isCuratorInstalled && existsSync(findProgram('javac'))
+    ? ([findProgram('java'), ...briefJava, '-cp', curatorJars.join(':')] as const)
     : undefined
 
 /** Apache's Java command line, if it is installed. */

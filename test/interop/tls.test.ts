@@ -10,6 +10,7 @@ import { configOf } from '../server/keys/keyed-server.js'
 import { apacheClassPath, isApacheInstalled, startApache } from './apache.js'
 import { assertAllowed, python, run, serverFor } from './stock.js'
 import { skipMissing } from '../support/skips.js'
+import { findProgram } from '../support/find-program.js'
 
 /** The options of Java for a key store and the authority, in their PEM files. */
 const javaOptions = (keyStore: string): readonly string[] =>
@@ -33,7 +34,7 @@ else {
     ]
     const main = ['-cp', apacheClassPath, 'org.apache.zookeeper.ZooKeeperMain']
     const { output } = await run(
-      '/usr/bin/java',
+      findProgram('java'),
       [...options, ...main, '-server', `localhost:${server.securePort}`],
       ['create /x secret auth::cdrwa', 'getAcl /x', 'get /x', 'whoami', 'quit'],
     )
@@ -86,8 +87,8 @@ client.stop()
   })
 }
 
-const keytool = '/usr/bin/keytool'
-if (!existsSync(keytool)) skipMissing('stores of keytool', 'default-jdk-headless')
+const keytool = findProgram('keytool')
+if (!existsSync(keytool)) skipMissing('stores of keytool', 'JDK')
 else
   for (const type of ['PKCS12', 'JKS'] as const)
     test(`stores in ${type} that Java’s keytool has made are read`, async (t) => {

@@ -3,7 +3,7 @@
  * machine and at random. Then clients send the same requests to a server and to the spec's service, whose outputs must be equal.
  */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AclEvent, aclMachine } from '../../spec/acl/acl-machine.js'
 import { permits } from '../../spec/acl/acl-model.js'
 import { permissionMachine as specPermission } from '../../spec/acl/permission-machine.js'
@@ -153,7 +153,7 @@ test.serial(
   },
 )
 
-test.serial('ACL-23, ACL-24: random lists and ids get the spec’s decision', (t) => {
+test.serial('ACL-23, ACL-24: random lists and ids get the spec’s decision', async (t) => {
   const question = fc.oneof(
     fc
       .tuple(storedAcl, fc.constantFrom(17, ...permissionBits))
@@ -164,11 +164,11 @@ test.serial('ACL-23, ACL-24: random lists and ids get the spec’s decision', (t
   for (const setup of setups) {
     const decisions = new Decisions(setup)
     const users = fc.subarray([...usersIn(setup)], { maxLength: 2 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...addresses), users, question, (address, proved, event) =>
         decisions.compare([addressOf(address), ...proved], event),
       ),
-      { numRuns: runs(2500), includeErrorInReport: true },
+      { numRuns: runs(2500) },
     )
   }
   t.pass()

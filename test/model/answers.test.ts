@@ -1,7 +1,7 @@
 /** The server's requests beside the spec's machine: the same steps must answer the same requests at the same moment. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type AnswersEvent,
   answersMachine,
@@ -99,8 +99,8 @@ const step = fc.oneof(
   fc.record({ does: fc.constant('commit' as const), count: fc.integer({ min: 1, max: 2 }) }),
 )
 
-test('ANSWERS-11, ANSWERS-12, ANSWERS-13, ANSWERS-20, ANSWERS-21: a leader and a learner answer the same requests as the machine, step by step', (t) => {
-  fc.assert(
+test('ANSWERS-11, ANSWERS-12, ANSWERS-13, ANSWERS-20, ANSWERS-21: a leader and a learner answer the same requests as the machine, step by step', async (t) => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       const replicas = new Replicas(1)
       const members = new Members()

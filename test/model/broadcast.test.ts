@@ -4,7 +4,7 @@
  */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { followerMachine as specFollower } from '../../spec/broadcast/follower-machine.js'
 import { leaderMachine as specLeader } from '../../spec/broadcast/leader-machine.js'
 import { learnerHandlerMachine as specHandler } from '../../spec/broadcast/learner-handler-machine.js'
@@ -111,6 +111,6 @@ test.serial('a learner behaves as the spec on generated commands', async (t) => 
 test.serial(
   'BROADCAST-50, BROADCAST-72, BROADCAST-76, BROADCAST-77, SERVICE-28, ENSEMBLE-10: the spec accepts the traces of servers with clients and faults',
   async (t) => {
-    await t.notThrowsAsync(fc.assert(fc.asyncProperty(schedules, checkSchedule), { numRuns: runs(10) }))
+    await t.notThrowsAsync(fc.assert(fc.property(schedules, checkSchedule), { numRuns: runs(10) }))
   },
 )

@@ -5,7 +5,7 @@
  */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { electionMachine as specMachine } from '../../spec/election/election-machine.js'
 import { stepElection } from '../../spec/election/step-election.js'
 import { majority } from '../../spec/quorum/quorum.js'
@@ -104,21 +104,21 @@ test.serial('paths through the spec take every transition of both machines', asy
 test.serial(
   'ELECTION-64: an observer that has lost its leader waits a random time before it looks',
   async (t) => {
-    await t.notThrowsAsync(fc.assert(fc.asyncProperty(lostRoles, compareDelays), { numRuns: runs(100) }))
+    await t.notThrowsAsync(fc.assert(fc.property(lostRoles, compareDelays), { numRuns: runs(100) }))
   },
 )
 
 test.serial(
   'ELECTION-22: a server whose directory is empty, and that wasn’t declared new, has the zxid -1',
   async (t) => {
-    await t.notThrowsAsync(fc.assert(fc.asyncProperty(diskLife, compareDiskLife), { numRuns: runs(100) }))
+    await t.notThrowsAsync(fc.assert(fc.property(diskLife, compareDiskLife), { numRuns: runs(100) }))
   },
 )
 
 test.serial(
   'ELECTION-39: a looking member replaces the connections of silent voters, and no others',
   async (t) => {
-    await t.notThrowsAsync(fc.assert(fc.asyncProperty(silences, compareSilences), { numRuns: runs(100) }))
+    await t.notThrowsAsync(fc.assert(fc.property(silences, compareSilences), { numRuns: runs(100) }))
   },
 )
 

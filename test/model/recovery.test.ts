@@ -2,7 +2,7 @@
 // runner: computes
 import { deepStrictEqual } from 'node:assert'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { recoveryInvariants } from '../../spec/files/recovery-invariants.js'
 import { recoveryMachine } from '../../spec/files/recovery-machine.js'
 import {
@@ -143,7 +143,7 @@ function createModel(bounds: RecoveryBounds) {
   return { first: initial(machine.initial()), steps, next, compareRecovery, coverage }
 }
 
-test('FILES-24, FILES-46, BROADCAST-11: the server recovers like the machine after random writes and multis', (t) => {
+test('FILES-24, FILES-46, BROADCAST-11: the server recovers like the machine after random writes and multis', async (t) => {
   const { first, steps, next, compareRecovery } = createModel({
     writes: 20,
     znodes: 4,
@@ -160,7 +160,7 @@ test('FILES-24, FILES-46, BROADCAST-11: the server recovers like the machine aft
     }
     compareRecovery(world)
   })
-  t.notThrows(() => fc.assert(property, { numRuns: runs(500) }))
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: runs(500) }))
 })
 
 inGate(test)(

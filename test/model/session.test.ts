@@ -4,7 +4,7 @@
  * sessions and znodes must be equal. A standalone server is compared with the spec's service.
  */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
@@ -80,11 +80,11 @@ test.serial(
   'SESSION-30, SESSION-43, SESSION-70: a standalone server expires and renews sessions as the spec does',
   async (t) => {
     await fc.assert(
-      fc.asyncProperty(standalonePrograms, async (blocks) => {
+      fc.property(standalonePrograms, async (blocks) => {
         const { difference } = await sideBySide(blocks)
         if (difference !== undefined) throw new Error(difference)
       }),
-      { numRuns: runs(30), includeErrorInReport: true },
+      { numRuns: runs(30) },
     )
     t.pass()
   },

@@ -1,7 +1,7 @@
 /** A bug that is planted in a subsystem leaves a short program, which passes again once the bug is removed. */
 // runner: computes, alone, large
 import test, { type ExecutionContext } from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { service } from '../../spec/service/standard-service.js'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { PermissionCheck } from '../../src/core/acl/permission-check.js'

@@ -5,7 +5,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { closeSession, emptyTree, evaluate, reapable } from '../../spec/tree/tree-model.js'
 import { at as nodeAt, childrenOf, statOf } from '../../spec/tree/stat.js'
 import type { Reaping, Requester, Settings, Tree } from '../../spec/tree/tree-types.js'
@@ -107,7 +107,7 @@ function sameTrees(spec: Tree, tree: DataTree, rules: Settings): void {
 }
 
 const writes = operationsWith({ on: 'tree', kind: 'write' })
-const [someRules] = fc.sample(walk, 1)[0]!
+const [someRules] = (await fc.sample(walk, { numRuns: 1 }))[0]!
 
 /** Each write behind each pending one on the same znode, which random walks seldom draw. */
 const pendingPairs = writes.flatMap((first) =>
@@ -117,16 +117,16 @@ const pendingPairs = writes.flatMap((first) =>
   ]),
 )
 
-test('TREE-14, TREE-31, TREE-52, TREE-54: the implementation’s tree equals the spec’s, also with pending writes', (t) => {
-  const lags = fc.infiniteStream(fc.integer({ min: 0, max: 5 }))
+test('TREE-14, TREE-31, TREE-52, TREE-54: the implementation’s tree equals the spec’s, also with pending writes', async (t) => {
+  const lags = fc.iterator(fc.integer({ min: 0, max: 5 }))
   const closings = fc.array(fc.nat(30), { maxLength: 3 })
   const succeeded = new Set<string>()
-  const examples = pendingPairs.map((pair): [(typeof pendingPairs)[number], fc.Stream<number>, number[]] => [
+  const examples = pendingPairs.map((pair): [typeof pair, IteratorObject<number, undefined>, number[]] => [
     pair,
-    fc.sample(fc.infiniteStream(fc.constant(1)), 1)[0]!,
+    Iterator.from({ next: () => ({ value: 1 }) }),
     [],
   ])
-  fc.assert(
+  await fc.assert(
     fc.property(walk, lags, closings, ([rules, requests], lag, closed) => {
       const { tree, state, preparer, changes, apply } = implementation(rules)
       let spec = emptyTree()

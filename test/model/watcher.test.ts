@@ -4,7 +4,7 @@
  */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'
 import { type Half, halfOf } from '../../spec/watcher/watch-halves.js'
 import { modesOf, setIn, tableIn, type TableName } from '../../spec/watcher/watch-tables.js'

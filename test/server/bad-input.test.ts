@@ -3,7 +3,7 @@
  * still served.
  */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'
 import { ConnectionClosedError } from '../../src/client/recorded-events.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
@@ -213,7 +213,7 @@ test('WIRE-44, SERVICE-16: any input gets an answer or a closed connection, and 
     t,
     async (scene) => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           anyRequest,
           fc.nat(),
           fc.nat(255),

@@ -1,6 +1,6 @@
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { deriveLimits, type Limits } from '../../src/server/limits.js'
 import '../support/runs.js'
@@ -51,8 +51,8 @@ const relations: Record<string, (limits: Limits) => boolean> = {
 }
 
 for (const [title, holds] of Object.entries(relations))
-  test(`${title}, for any jute.maxbuffer`, (t) => {
-    t.notThrows(() => fc.assert(fc.property(anyLimits, holds), { numRuns: 1000 }))
+  test(`${title}, for any jute.maxbuffer`, async (t) => {
+    await t.notThrowsAsync(() => fc.assert(fc.property(anyLimits, holds), { numRuns: 1000 }))
   })
 
 test('WIRE-87: by default, a transaction has the limit with which Apache reads it', (t) => {

@@ -1,6 +1,6 @@
 /** Local sessions on a leader and on learners, until they end or become global. */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { initialTransition, transition } from 'xstate'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
 import { passwordOf } from '../../spec/session/password.js'
@@ -224,12 +224,12 @@ function stateOf(replicas: Replicas, sid: number, id: bigint): string {
   return sessions(replicas, 1).isOpen(id) ? 'becomingGlobal' : 'ended'
 }
 
-test('a local session follows the spec’s machine, whatever its clients do', (t) => {
+test('a local session follows the spec’s machine, whatever its clients do', async (t) => {
   const steps = fc.array(
     fc.constantFrom<Step>('ASK_TO_OWN', 'RENEW_HERE', 'RENEW_ELSEWHERE', 'CREATED', 'CLOSE'),
     { maxLength: 12 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.constantFrom(...both), fc.boolean(), (events, sid, mayBecomeGlobal) => {
       const replicas = new Replicas(1, mayBecomeGlobal ? upgraded : kept)
       replicas.connect(sid, 1)

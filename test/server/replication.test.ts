@@ -1,7 +1,7 @@
 /** Writes, sessions and watches of a leader's and its learners' clients. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, OpCode, type Request } from '../../spec/vocabulary/index.js'
 import { MarshallingError } from '../../src/core/wire/index.js'
@@ -172,7 +172,7 @@ test('WIRE-42: a record that cannot be read is answered through a learner as thr
   }
 })
 
-test('SERVICE-20, SERVICE-12: however forwarding, commits and clients interleave, all trees are equal and every request is answered once, in order', (t) => {
+test('SERVICE-20, SERVICE-12: however forwarding, commits and clients interleave, all trees are equal and every request is answered once, in order', async (t) => {
   const step = fc.oneof(
     fc.record({
       does: fc.constant('ask' as const),
@@ -186,7 +186,7 @@ test('SERVICE-20, SERVICE-12: however forwarding, commits and clients interleave
     fc.record({ does: fc.constant('deliver' as const) }),
     fc.record({ does: fc.constant('commit' as const), count: fc.integer({ min: 1, max: 3 }) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const replicas = new Replicas(2)
       const asked = [0, 0, 0, 0]

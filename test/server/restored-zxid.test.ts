@@ -1,7 +1,7 @@
 /** The zxid of a backup in the folders of stopped servers: that of the spec, and the same in all folders. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { epochStride, restoredZxid as specified } from '../../spec/restoration/stopped-servers.js'
 import { BackupError } from '../../src/server/backup/backup.js'
 import { restoredZxid, type StoppedState } from '../../src/server/backup/stopped-restoration.js'
@@ -32,9 +32,9 @@ function chosen(...args: Parameters<typeof restoredZxid>): bigint | string {
   }
 }
 
-test('RESTORATION-41, RESTORATION-42, RESTORATION-43, RESTORATION-44: a folder gets the zxid of the spec, or is refused as there', (t) => {
+test('RESTORATION-41, RESTORATION-42, RESTORATION-43, RESTORATION-44: a folder gets the zxid of the spec, or is refused as there', async (t) => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(folder, backup, fc.option(zxid, { nil: undefined }), (state, stored, named) => {
       const expected = specified(
         { acceptedEpoch: state.acceptedEpoch, last: inParts(state.last) },
@@ -51,7 +51,7 @@ test('RESTORATION-41, RESTORATION-42, RESTORATION-43, RESTORATION-44: a folder g
   t.is(seen.size, 6, [...seen].join())
 })
 
-test('RESTORATION-41: folders whose epochs differ by less than 50000 never get different zxids', (t) => {
+test('RESTORATION-41: folders whose epochs differ by less than 50000 never get different zxids', async (t) => {
   const state = (acceptedEpoch: number) => ({ acceptedEpoch, last: makeZxid(Math.min(3, acceptedEpoch), 7) })
   const stored = { newest: makeZxid(2, 9), counter: 5n }
   for (const [one, other] of [
@@ -60,7 +60,7 @@ test('RESTORATION-41: folders whose epochs differ by less than 50000 never get d
     [100_001, 149_999],
   ] as const)
     t.is(restoredZxid(state(one), stored, undefined), restoredZxid(state(other), stored, undefined))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(5 * epochStride), fc.nat(epochStride / 2 - 1), (one, more) => {
       const found = [one, one + more].map((at) => chosen(state(at), stored, undefined))
       // The epoch of a restoration itself is that of a folder in which it is repeated.

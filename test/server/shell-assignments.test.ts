@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readAssignments } from '../../src/server/config/environment/shell-assignments.js'
 import { runCli } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
@@ -92,11 +92,11 @@ const script = fc
     ),
   )
 
-onPosix(test)('every script that is accepted leaves the same variables as in bash', (t) => {
+onPosix(test)('every script that is accepted leaves the same variables as in bash', async (t) => {
   const folder = temporaryFolder(t)
-  const accepted = fc
-    .sample(script, { seed, numRuns: 2000 })
-    .filter((text) => valuesAfter(text) !== undefined)
+  const accepted = (await fc.sample(script, { seed, numRuns: 2000 })).filter(
+    (text) => valuesAfter(text) !== undefined,
+  )
   t.true(accepted.length > 500, `only ${accepted.length} scripts were accepted`)
   // One shell runs all scripts, because starting one for each would take seconds.
   const steps = accepted.map((text, at) => {

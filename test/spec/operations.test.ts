@@ -2,7 +2,7 @@
 // runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import {
@@ -171,8 +171,8 @@ testEach('each operation belongs to a feature of conform', operationNames, (op) 
   mentions(Object.values(features).join(), op),
 )
 
-test('random programs have each operation that needs no preparation', (t) => {
-  const commands = fc.sample(randomRequest, { seed: 1, numRuns: 1500 }).join('\n')
+test('random programs have each operation that needs no preparation', async (t) => {
+  const commands = (await fc.sample(randomRequest, { seed: 1, numRuns: 1500 })).join('\n')
   t.deepEqual(
     operationNames.filter((op) => !mentions(commands, op)),
     ['reconfig', 'sasl', 'closeSession'],

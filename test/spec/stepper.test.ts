@@ -1,7 +1,7 @@
 /** A flat machine that is read as a table takes xstate's steps; any other machine is left to xstate. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine, not } from 'xstate'
 import { permissionMachine } from '../../spec/acl/permission-machine.js'
 import { isFlat, stepper, xstateStepper } from '../../spec/notation/stepper.js'
@@ -40,11 +40,11 @@ const samples: readonly [AnyStateMachine, object, fc.Arbitrary<{ type: string }>
 ]
 
 for (const [machine, input, event] of samples)
-  test(`the table of the machine ${machine.id} steps as xstate does`, (t) => {
+  test(`the table of the machine ${machine.id} steps as xstate does`, async (t) => {
     t.true(isFlat(machine))
     const [table, xstate] = [stepper(machine), xstateStepper(machine)]
     t.deepEqual(table.initial(input), xstate.initial(input))
-    for (const events of fc.sample(fc.array(event, { minLength: 20 }), 100)) {
+    for (const events of await fc.sample(fc.array(event, { minLength: 20 }), { numRuns: 100 })) {
       let state = table.initial(input)
       for (const each of events) {
         const step = table.step(state.value, state.context, each)

@@ -1,5 +1,5 @@
 /** Arbitrary requests, results and transactions for property tests: every value that the wire format can carry. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Acl,
   OpCode,

@@ -1,5 +1,5 @@
 /** Random machines for the tests of both compilers: two levels, three states, each with no or two substates. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { StateValue } from 'xstate'
 
 /** Names of guards and of actions. */

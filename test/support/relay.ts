@@ -73,8 +73,8 @@ export class Relay {
     const answer = answersTo?.(client) ?? ((bytes: Buffer) => client.write(bytes))
     const pass = (step: () => unknown) => void (this.outage?.then(step) ?? step())
     this.clients.add(client)
-    client.on('data', (bytes) => pass(() => this.isSilent === true || server.write(bytes)))
-    server.on('data', (bytes) => pass(() => this.isSilent !== false || answer(bytes)))
+    client.on('data', (bytes: Buffer) => pass(() => this.isSilent === true || server.write(bytes)))
+    server.on('data', (bytes: Buffer) => pass(() => this.isSilent !== false || answer(bytes)))
     server.on('data', ({ length }) => {
       if (this.rate === Infinity) return
       server.pause()

@@ -1,12 +1,12 @@
 /** Samples follow the seed, and give each item its turn. */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runNode } from './cli.js'
 import { sampleBy, seed } from './runs.js'
 
-test('samples have one size, and successive seeds choose each item equally often', (t) => {
+test('samples have one size, and successive seeds choose each item equally often', async (t) => {
   const sizes = fc.integer({ min: 1, max: 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, sizes, fc.nat(), (length, every, first) => {
       const items = Array.from({ length }, (_, at) => at)
       const samples = items.map((at) => sampleBy(first + at, items, every))
@@ -20,8 +20,11 @@ test('samples have one size, and successive seeds choose each item equally often
   )
 })
 
-test('a property draws its cases from the seed of the run', (t) => {
-  t.deepEqual(fc.sample(fc.integer(), 20), fc.sample(fc.integer(), { seed, numRuns: 20 }))
+test('a property draws its cases from the seed of the run', async (t) => {
+  t.deepEqual(
+    await fc.sample(fc.integer(), { numRuns: 20 }),
+    await fc.sample(fc.integer(), { seed, numRuns: 20 }),
+  )
 })
 
 test('the sample number moves the sample of a fixed seed, and WHOLE_LISTS selects all items', (t) => {

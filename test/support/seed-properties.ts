@@ -1,8 +1,8 @@
 /** Loaded by ava before each test file: every property of fast-check draws its cases from the run's seed. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { seed } from './runs.js'
 
 // A mutant is found by its first counterexample, and nobody reads a shrunk one.
 const isMutantRun = process.env['ZOOSPEC_MUTANT'] !== undefined
 
-fc.configureGlobal({ seed, includeErrorInReport: true, endOnFailure: isMutantRun })
+fc.configureGlobal({ seed, endOnFailure: isMutantRun })

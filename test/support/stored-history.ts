@@ -1,5 +1,5 @@
 /** A history on a simulated disk: transactions in logs, snapshots of some of them, and the state that a start finds. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Compression } from '../../src/base/platform/compression.js'
 import { silent } from '../../src/base/platform/logger.js'

@@ -2,7 +2,7 @@
  * Requests that interact: on few paths, by two sessions, over a tree with znodes of all kinds, so that every check has
  * something to refuse. For tests that compare two implementations.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Reaping, Requester } from '../../spec/tree/tree-types.js'
 import {
   type Acl,

@@ -18,7 +18,7 @@ export const commonJs = {
   bundle: true,
   platform: 'node',
   format: 'cjs',
-  target: 'node20',
+  target: 'node26',
   plugins: [packagesOutside],
   // Jest rejects `import()` too.
   supported: { 'dynamic-import': false },

@@ -79,8 +79,6 @@ function compile(checkout, paths) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [compiler, '-p', project], {
     cwd: checkout,
     encoding: 'utf8',
-    // Node 20 reads them at each start, which takes longer than the compiler.
-    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
   })
   rmSync(project)
   if (status !== 0) throw new BuildError(`${stdout}${stderr}The sources don't compile.`)

@@ -18,7 +18,7 @@ function statementOf(declaration: ts.Declaration | undefined): ts.Statement | un
 /** @param entry a built `.d.ts` file */
 export function typesInOne(entry: string): string {
   const { ModuleKind, ScriptTarget } = ts
-  const options = { module: ModuleKind.NodeNext, target: ScriptTarget.ES2023, types: ['node'] }
+  const options = { module: ModuleKind.NodeNext, target: ScriptTarget.ES2025, types: ['node'] }
   const program = ts.createProgram([entry], options)
   const checker = program.getTypeChecker()
   const original = (symbol: ts.Symbol): ts.Symbol =>

@@ -60,7 +60,7 @@ async function fill(folder: string): Promise<void> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     external: ['xstate', 'koffi'],
     logLevel: 'warning',
   })

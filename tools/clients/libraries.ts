@@ -85,7 +85,14 @@ export const libraries: readonly Library[] = [
       Promise.resolve(
         failure(
           'it needs a C compiler and libzookeeper-mt-dev',
-          ...(['cc', '-DTHREADED', 'adapters/c-client.c', '-o', join(folder, 'c-client')] as const),
+          ...([
+            'cc',
+            '-std=gnu23',
+            '-DTHREADED',
+            'adapters/c-client.c',
+            '-o',
+            join(folder, 'c-client'),
+          ] as const),
           '-lzookeeper_mt',
         ),
       ),

@@ -10,7 +10,7 @@ export class FieldTables {
     const { NodeNext } = ts.ModuleKind
     this.program = ts.createProgram(files, {
       module: NodeNext,
-      target: ts.ScriptTarget.ES2023,
+      target: ts.ScriptTarget.ES2025,
       strict: true,
       types: [],
     })

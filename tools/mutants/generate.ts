@@ -31,6 +31,7 @@ async function mutateFile(file: string): Promise<readonly Mutant[]> {
   const offsetOf = ({ line, column }: { line: number; column: number }) => lineStarts[line]! + column
   const { mutants } = await new Instrumenter(silent).instrument([{ name, content, mutate: true }], {
     plugins: null,
+    legacyDecorators: false,
     excludedMutations,
     ignorers: [],
   })

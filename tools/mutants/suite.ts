@@ -26,7 +26,7 @@ export interface SuiteOptions {
 /** ava, on test files as globs relative to the workspace. */
 export function testsIn(folder: string, files: readonly string[]): readonly string[] {
   // Only the suite's limit ends a test that hangs, so that it isn't counted as failed.
-  return [join(folder, 'node_modules/ava/entrypoints/cli.mjs'), '--fail-fast', '--timeout=1h', ...files]
+  return [join(folder, 'node_modules/ava/entrypoints/cli.js'), '--fail-fast', '--timeout=1h', ...files]
 }
 
 /** The checkout's `zoospec conform` on the workspace's server. */
@@ -48,8 +48,6 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
         SIMULATED_ENSEMBLES: '200',
         ...process.env,
         SEED: String(options.seed),
-        // Node reads them at each start, which takes longer than the rest of it.
-        NODE_EXTRA_CA_CERTS: undefined,
         ZOOSPEC_BUILT: '1',
         ZOOSPEC_MUTANT: options.mutant ?? 'none',
         TMPDIR: folder,

@@ -41,10 +41,10 @@ export async function runAva(
   const times = resolve(folder, 'times')
   const processes = sharesProcesses ? shareProcesses(files, folder) : files.map(ownProcess)
   const modules = processes.map(({ module }) => module)
-  const ava = spawn(process.execPath, ['node_modules/ava/entrypoints/cli.mjs', ...modules, ...args], {
+  const ava = spawn(process.execPath, ['node_modules/ava/entrypoints/cli.js', ...modules, ...args], {
     env: {
       ...process.env,
-      // From Node 22 on, each module is compiled once for all processes.
+      // Each module is compiled once for all processes.
       NODE_COMPILE_CACHE: resolve(folder, 'compiled'),
       ...env,
       ZOOSPEC_BUILT: '1',

@@ -50,8 +50,7 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   const tests = listTests()
   const { named, compiled } = selectTests(given, tests)
   const isSelected = given.some((argument) => !argument.startsWith('-'))
-  const isQuickSet = set === 'quick' && !isSelected
-  const isSmall = isQuickSet && !has('--gate') && !has('--all-installed')
+  const isSmall = set === 'quick' && !isSelected && !has('--gate') && !has('--all-installed')
   const inSet = (isSelected ? [] : tests)
     .filter((path) => set === 'night' || setOf(path) === set)
     .map(readTestFile)
@@ -65,8 +64,6 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   const isAllQuick = set === 'quick' && named.every((path) => setOf(path) === 'quick')
   const env = {
     ...(isAllQuick && process.platform === 'linux' ? { TMPDIR: linkTemporaryFolder() } : {}),
-    // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
-    ...(isQuickSet ? { NODE_EXTRA_CA_CERTS: undefined } : {}),
     ...(set === 'night' ? { NIGHT: '1' } : {}),
     SMALL_RUNS: isSmall ? '1' : undefined,
     SEED: String(seed),

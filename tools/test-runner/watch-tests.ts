@@ -25,8 +25,6 @@ const given = process.argv.slice(2)
 const seed = chooseSeed(process.env['SEED'])
 const sample = chooseSample(process.env['SAMPLE'])
 const env = { SEED: String(seed), SAMPLE: String(sample), NODE_COMPILE_CACHE: resolve('dist/.compile-cache') }
-/** Node 20 reads the certificates at each start. Only long tests install packages. */
-const quickEnv = { ...env, NODE_EXTRA_CA_CERTS: undefined }
 let standby: Standby | undefined
 const imports = new Map<string, readonly string[]>()
 /** Saved files whose tests haven't finished, the latest first. */
@@ -53,10 +51,7 @@ function runFiles(
   }
   const files = given.length > 0 ? [] : paths.map(readTestFile)
   const args = selectTests(given, paths).compiled
-  return runAva(
-    { files, sharesProcesses: files.length > 1, args, env: isQuick ? quickEnv : env, signal },
-    onResult,
-  )
+  return runAva({ files, sharesProcesses: files.length > 1, args, env, signal }, onResult)
 }
 
 /** Runs some tests, and prints one line. @returns whether they passed */
@@ -95,11 +90,11 @@ async function test(savedAt: number, signal: AbortSignal): Promise<void> {
 }
 
 async function getReady(): Promise<void> {
-  standby ??= await startStandby(quickEnv)
+  standby ??= await startStandby(env)
   console.log('Waiting for a save.')
 }
 
-/** Resolves at the next event in a folder of sources. Node 20's recursive watch loses files that an editor replaces. */
+/** Resolves at the next event in a folder of sources. */
 function nextEvent(): Promise<void> {
   return new Promise((done) => {
     const end = (): void => {

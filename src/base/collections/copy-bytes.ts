@@ -17,9 +17,6 @@ export function copyBytes(from: DataView, start: number, length: number, to: Dat
 /** V8 keeps a new buffer of up to this many bytes inside its heap. */
 const maxInHeap = 64
 
-/** Node 20 and browsers don't abort, and are faster with short buffers in the heap. */
-const mayAbort = parseInt(globalThis.process?.versions.node) > 20
-
 /**
  * Makes a buffer safe for Node's native functions: `copy`, `write`, `equals`, `compare`, `indexOf`, `crc32` and the like.
  *
@@ -27,7 +24,7 @@ const mayAbort = parseInt(globalThis.process?.versions.node) > 20
  * (nodejs/node#66870). Reading `buffer` moves it safely, so `viewOf` and `subarray` have the same effect.
  */
 export function outsideHeap<Bytes extends Uint8Array>(bytes: Bytes): Bytes {
-  if (mayAbort && bytes.length <= maxInHeap) void bytes.buffer
+  if (bytes.length <= maxInHeap) void bytes.buffer
   return bytes
 }
 

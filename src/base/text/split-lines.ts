@@ -1,4 +1,4 @@
-/** Splits a stream of text into lines. Node's `readline` has no limit, and since Node 24 it also ends a line at U+2028. */
+/** Splits a stream of text into lines. Node's `readline` has no limit, and it also ends a line at U+2028. */
 
 export class LongLineError extends Error {
   override readonly name = 'LongLineError'

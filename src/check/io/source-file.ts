@@ -1,11 +1,11 @@
 /** Loads a TypeScript or JavaScript file by its path, on the main thread or a worker. Errors name file and line. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import * as modules from 'node:module'
+import { registerHooks } from 'node:module'
 import { basename, dirname, extname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { didYouMean, InputError } from '../model/input-error.js'
 import { recordingQuery } from './recorded-blocks.js'
-import { hooksAtOnce } from './source-hooks.js'
+import { sourceHooks } from './source-hooks.js'
 import { SourceError, stripTypes } from './strip-types.js'
 import { watchGlobals } from './watch-globals.js'
 import { decodeText } from '../../base/text/decode-text.js'
@@ -31,7 +31,7 @@ export async function importFile(
     throw error
   }
   if (!registered) {
-    registerHooks()
+    registerHooks(sourceHooks)
     watchGlobals()
     registered = true
   }
@@ -43,15 +43,6 @@ export async function importFile(
   } catch (error) {
     throw new InputError(`${shown}${lineIn(error, file)}: ${messageOf(error)}`, { cause: error })
   }
-}
-
-/** Node 20 only has `register`; later releases deprecate it in favour of `registerHooks`. */
-function registerHooks(): void {
-  const { registerHooks: atOnce } = modules as {
-    readonly registerHooks?: (hooks: typeof hooksAtOnce) => void
-  }
-  if (atOnce === undefined) modules.register('./source-hooks.js', import.meta.url)
-  else atOnce(hooksAtOnce)
 }
 
 function checkReadable(file: string, shown: string, what: string): void {

@@ -1,10 +1,9 @@
 /**
  * Module hooks (`node:module`) for files outside of the package: they strip types, and resolve `zoospec` and `xstate` to this
- * package if the file has none of its own. For the check of an upgrade, they also make a file record its blocks. Newer releases
- * of Node call them synchronously (`hooksAtOnce`), older ones in another thread.
+ * package if the file has none of its own. For the check of an upgrade, they also make a file record its blocks.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import type { LoadFnOutput, LoadHook, ResolveFnOutput, ResolveHook } from 'node:module'
+import type { LoadFnOutput, RegisterHooksOptions, ResolveFnOutput } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { markBlocks } from '../coverage/mark-blocks.js'
 import { recordingQuery } from './recorded-blocks.js'
@@ -15,32 +14,12 @@ import { decodeText } from '../../base/text/decode-text.js'
 const root = new URL('../../../../', import.meta.url).href
 const ours = /^(zoospec|xstate)(\/|$)/
 
-export const resolve: ResolveHook = async (specifier, context, next) => {
-  const built = builtOf(specifier, context.parentURL)
-  if (built !== undefined) return next(built, context)
-  try {
-    return withRecording(await next(specifier, context), specifier, context)
-  } catch (error) {
-    const instead = otherwise(error, specifier, context.parentURL)
-    return withRecording(
-      await next(instead.specifier, { ...context, ...instead.context }),
-      specifier,
-      context,
-    )
-  }
-}
-
-export const load: LoadHook = async (url, context, next) =>
-  withMarkedBlocks(url, stripped(url) ?? (await next(url, context)))
-
 interface Context {
   readonly parentURL?: string | undefined
 }
-type NextHook<Result> = (specifier: string, context: Context) => Result
 
-/** The same for `registerHooks`, which is synchronous. */
-export const hooksAtOnce = {
-  resolve(specifier: string, context: Context, next: NextHook<ResolveFnOutput>): ResolveFnOutput {
+export const sourceHooks: RegisterHooksOptions = {
+  resolve(specifier, context, next) {
     const built = builtOf(specifier, context.parentURL)
     if (built !== undefined) return next(built, context)
     try {
@@ -50,7 +29,7 @@ export const hooksAtOnce = {
       return withRecording(next(instead.specifier, { ...context, ...instead.context }), specifier, context)
     }
   },
-  load(url: string, context: Context, next: NextHook<LoadFnOutput>): LoadFnOutput {
+  load(url, context, next) {
     return withMarkedBlocks(url, stripped(url) ?? next(url, context))
   },
 }

@@ -286,12 +286,10 @@ function newsOf(before: Server, after: Server): string[] {
   const name = 'server'
   const now = shown(after)
   const changes = changesOfParts({ [name]: shown(before) }, { [name]: now })
-  return (
-    changes
-      // Omits the fields that disappear because the server changes its role or crashes.
-      .filter(({ field = '' }) => before.life === after.life || field in now)
-      .map(({ field, after: value }) => `${field} ${formatValue(value)}`)
-  )
+  return changes
+    // Omits the fields that disappear because the server changes its role or crashes.
+    .filter(({ field = '' }) => before.life === after.life || field in now)
+    .map(({ field, after: value }) => `${field} ${formatValue(value)}`)
 }
 
 /** With the members that the server knows, if they can change. */

@@ -32,7 +32,7 @@ export async function readTerminal(shell: Shell): Promise<void> {
     terminal.prompt(/* preserveCursor */ true)
   }
   const lines = new PassThrough({ objectMode: true })
-  // Since Node 24, readline also ends a line at the separators U+2028 and U+2029, which can be part of the data.
+  // Node's readline also ends a line at the separators U+2028 and U+2029, which can be part of the data.
   let [lastKey, begun] = ['', '']
   input.prependListener('keypress', (key?: string) => (lastKey = key ?? ''))
   terminal.on('line', (line) => {

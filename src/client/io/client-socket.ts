@@ -42,7 +42,7 @@ export function openClient({
       resume: () => void socket.resume(),
     })
     socket.on('connect', () => resolve(client))
-    socket.on('data', (bytes) => client.received(bytes))
+    socket.on('data', (bytes: Buffer) => client.received(bytes))
     socket.on('error', (error) => {
       failure = error
       reject(error)

@@ -20,7 +20,7 @@ import * as real from '../../base/io/real-time.js'
 /** Milliseconds that a server has for the answer to `isro`. */
 const isroTimeout = 1000
 
-const requests = tracingChannel<string, TracedCall>('zookeeper:request')
+const requests = tracingChannel<TracedCall>('zookeeper:request')
 
 function traced<T>(call: TracedCall, run: () => Promise<T>): Promise<T> {
   return requests.hasSubscribers ? requests.tracePromise(run, call) : run()
@@ -61,7 +61,7 @@ export class SocketHost implements Runtime {
       if (this.socket === socket) action()
     }
     let failure: string | undefined
-    socket.on('data', (bytes) => ifCurrent(() => this.connection.received(bytes)))
+    socket.on('data', (bytes: Buffer) => ifCurrent(() => this.connection.received(bytes)))
     // 'close' follows
     socket.on('error', (error) => (failure = this.tls === undefined ? error.message : serverFault(error)))
     socket.on('close', () =>
@@ -95,7 +95,7 @@ export class SocketHost implements Runtime {
     let answer = ''
     const socket = this.socketTo(this.addresses[turn % this.addresses.length]!, () => socket.write('isro'))
     socket.setTimeout(isroTimeout, () => socket.destroy())
-    socket.on('data', (bytes) => (answer += bytes.toString('latin1')))
+    socket.on('data', (bytes: Buffer) => (answer += bytes.toString('latin1')))
     socket.on('error', () => {}) // 'close' follows
     socket.on('close', () => {
       const isWritable = answer.startsWith('rw')

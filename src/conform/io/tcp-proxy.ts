@@ -51,7 +51,7 @@ export async function startTcpProxy(
 
 /** Copies one direction. A slow reader only slows down its sender. */
 function carry(from: Socket, to: Socket, passed: (bytes: Buffer) => void): void {
-  from.on('data', (bytes) => {
+  from.on('data', (bytes: Buffer) => {
     if (!to.write(bytes)) {
       from.pause()
       to.once('drain', () => from.resume())

@@ -1,12 +1,11 @@
 /** The work queue of `run-suite.ts` for cases that need exclusive use of a server. It groups them by zoo.cfg, since each change costs a restart. */
-import { groupBy } from '../../base/collections/group-by.js'
 
 export class CaseQueue<T> {
   /** Cases by their lines of zoo.cfg. A group moves to the end when a server switches to it, so the next server picks another. */
   private readonly groups: Map<string, T[]>
 
   constructor(cases: readonly T[], linesOf: (each: T) => readonly string[]) {
-    this.groups = groupBy(cases, (each) => linesOf(each).join())
+    this.groups = Map.groupBy(cases, (each) => linesOf(each).join())
   }
 
   /**

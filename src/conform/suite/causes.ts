@@ -1,5 +1,4 @@
 /** Deduplicates failures for the conformance reports: groups failed cases by symptom, because one bug can fail hundreds. */
-import { groupBy } from '../../base/collections/group-by.js'
 import { classOf, levelOf, rankOfClass, reportedRule } from './oracle/clauses.js'
 import { type Deviation } from './oracle/deviation.js'
 import { describeMistake } from './report/describe-mistake.js'
@@ -32,7 +31,7 @@ const isBroken = (result: Result): result is FailedResult => result.deviation !=
 
 /** The cause with the most affected cases first, excused ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
-  const groups = groupBy(results.flatMap(findingsOf).filter(isBroken), (result) =>
+  const groups = Map.groupBy(results.flatMap(findingsOf).filter(isBroken), (result) =>
     [excuseOf(result, waivers) ?? '', levelOf(result), symptomOf(result.deviation)].join('\n'),
   )
   const rank = ({ isExcused, cost }: Cause) => (isExcused ? 0 : results.length) + cost
@@ -42,7 +41,7 @@ export function causesOf(results: readonly Result[], waivers: Waivers = new Map(
 function causeOf(results: readonly FailedResult[], all: readonly Result[], waivers: Waivers): Cause {
   // The cases that count as tested: those about the violated rule, or else those that failed only at their last step.
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
-  const byClass = groupBy(results, (each) => rankOfClass(classOf(each)))
+  const byClass = Map.groupBy(results, (each) => rankOfClass(classOf(each)))
   const worst = byClass.get(Math.min(...byClass.keys()))!
   const fitting = worst.filter((each) => reached.includes(each))
   const example = shortest(ofMostFrequentRule(fitting.length > 0 ? fitting : worst))
@@ -74,7 +73,7 @@ const isAtEnd = ({ case: { steps }, deviation }: FailedResult): boolean =>
 
 /** The failures with the most frequent rule. One bug may be reported under several, and that one is most likely right. */
 function ofMostFrequentRule(results: readonly FailedResult[]): readonly FailedResult[] {
-  const byRule = groupBy(results, ({ deviation }) => deviation.rule)
+  const byRule = Map.groupBy(results, ({ deviation }) => deviation.rule)
   return [...byRule.values()].reduce((one, other) => (other.length > one.length ? other : one))
 }
 

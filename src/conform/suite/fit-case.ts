@@ -1,6 +1,5 @@
 /** WIRE-16: keeps a case within a server's `jute.maxbuffer`, as a client library must (CLIENT-28, CLIENT-38). */
 import { CreateMode, type Request } from '../../../spec/vocabulary/index.js'
-import { groupBy } from '../../base/collections/group-by.js'
 import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import { defaultMaxBuffer } from '../../core/wire/index.js'
 import { placedRequest } from './case-paths.js'
@@ -60,7 +59,7 @@ function measureCase(each: Case, root: string): number {
       root,
     )
   const commands = commandsOf(each)
-  const byClient = groupBy(
+  const byClient = Map.groupBy(
     commands.filter((command) => command.type === 'request'),
     ({ client }) => client,
   )

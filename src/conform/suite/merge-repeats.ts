@@ -1,5 +1,4 @@
 /** Merges several runs of the same cases, for `--repeat` and for the rounds of a race. */
-import { groupBy } from '../../base/collections/group-by.js'
 import { findingsOf, joinFindings, type Result } from './result.js'
 
 /** Runs cases several times, and merges each one's results. */
@@ -14,7 +13,9 @@ export async function repeatCases(
 
 /** The results in the order of their first occurrence. */
 export const mergeRepeats = (runs: readonly (readonly Result[])[]): readonly Result[] =>
-  runs.length === 1 ? runs[0]! : [...groupBy(runs.flat(), (each) => each.case.name).values()].map(mergeRounds)
+  runs.length === 1
+    ? runs[0]!
+    : [...Map.groupBy(runs.flat(), (each) => each.case.name).values()].map(mergeRounds)
 
 /** One result with all failures of a case. It is intermittent if the case has passed only at times. */
 export function mergeRounds(results: readonly Result[]): Result {

@@ -1,5 +1,4 @@
 /** Applications rely on the Essential features, so a server that lacks one fails, unless `--without` declares that. */
-import { groupBy } from '../../base/collections/group-by.js'
 import { classOfCase } from './case-class.js'
 import { lackedFeatures, type Result } from './result.js'
 import { failedProbe } from './target/failed-probe.js'
@@ -19,7 +18,7 @@ export function findMissingFeatures(
       const rules = essential.flatMap((each) =>
         lackedFeatures(each).includes(feature) ? each.case.rules : [],
       )
-      const [commonest] = [...groupBy(rules, (id) => id).values()].sort((a, b) => b.length - a.length)
+      const [commonest] = [...Map.groupBy(rules, (id) => id).values()].sort((a, b) => b.length - a.length)
       const why = `the server does not offer ${feature}`
       const allowed = [`the feature (--without ${feature} accepts that it is missing)`]
       const found = { rule: commonest![0]!, code: 'not-offered', why, cause: why, allowed }

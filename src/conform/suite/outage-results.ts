@@ -10,7 +10,6 @@ import type { Failure } from './target/target-servers.js'
 import { failedProbe, isProbe } from './target/failed-probe.js'
 import type { Outage } from './target/outages.js'
 import { notReached } from './skip.js'
-import { groupBy } from '../../base/collections/group-by.js'
 
 /** WIRE-44: the server is lost, and no single case is known to be the reason. */
 export function lostServer({ code, text, cases = [] }: Failure & Partial<Outage>): Result {
@@ -57,7 +56,7 @@ export function findUnblamedOutages(
   const isLossOfCase = ({ deviation }: Result) =>
     recorded.some(({ isPermanent }) => isPermanent) &&
     crashes.some((each) => each.deviation!.cause === deviation!.cause)
-  const byCode = groupBy(
+  const byCode = Map.groupBy(
     all.filter((each) => !isLossOfCase(each)),
     ({ deviation }) => deviation!.code,
   )

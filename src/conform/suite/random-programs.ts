@@ -1,5 +1,5 @@
 /** Property-based testing for `zoospec conform --minutes`: runs random programs of several clients. fast-check shrinks a failure to a reusable case. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { extensions, type OperationName, operationsWith } from '../../../spec/vocabulary/index.js'
 import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case } from './case.js'
@@ -7,6 +7,7 @@ import { parseCases } from './case-file.js'
 import { pendingWrites } from './generated/pending-writes.js'
 import { featuresOf, featuresOfRequest } from './target/features-of.js'
 import { findingsOf, joinFindings, type Result } from './result.js'
+import { runProperty } from './run-property.js'
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
@@ -25,7 +26,10 @@ const unpredictable = /^(check|remove)Watches [^/]/
 const mayHarm = /^deleteContainer/
 
 /** Programs without requests that the target lacks. */
-function programsFor(target: Target, destructive: boolean): fc.Arbitrary<readonly (readonly string[])[]> {
+async function programsFor(
+  target: Target,
+  destructive: boolean,
+): Promise<fc.Arbitrary<readonly (readonly string[])[]>> {
   const missing = new Set([...target.missing, ...target.faulty.keys()])
   if (target.closesSilently === true) missing.delete('closeSession')
   const isOffered = (text: string) => !featuresOfRequest(parseRequest(text)).some((each) => missing.has(each))
@@ -64,7 +68,7 @@ function programsFor(target: Target, destructive: boolean): fc.Arbitrary<readonl
   )
   const mixed = fc.array(step, { minLength: 3, maxLength: 30 })
   const pending = pendingWrites(!isGuarded && !missing.has('quotas')).map((lines) => [lines])
-  const [example] = fc.sample(pending, { seed: 1, numRuns: 1, unbiased: true })
+  const [example] = await fc.sample(fc.noBias(pending), { seed: 1, numRuns: 1 })
   if ([...featuresOf(caseOf(example!, 0))].some((each) => missing.has(each))) return mixed
   return fc.oneof({ weight: 4, arbitrary: mixed }, { weight: 1, arbitrary: pending })
 }
@@ -91,9 +95,12 @@ export async function runRandomPrograms(
   let programs = 0
   let differsFromSpec: true | undefined
   let broken: Result | undefined
-  let running: Promise<Result> | undefined
-  const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
-    const own = await (running = run(caseOf(steps, seed)))
+  const arbitrary = await programsFor(target, destructive)
+  const end = performance.now() + milliseconds
+  const property = fc.property(arbitrary, async (steps) => {
+    // `PreconditionFailure(true)` interrupts fast-check, but never in a program, which needs the suite's connections.
+    if (performance.now() > end) throw new fc.PreconditionFailure(true)
+    const own = await run(caseOf(steps, seed))
     const result = own.outage ?? own
     if (result.skip === writesOutside) return true
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
@@ -106,10 +113,7 @@ export async function runRandomPrograms(
     broken = result // the last failure is the shortest
     return false
   })
-  const limits = { interruptAfterTimeLimit: milliseconds, markInterruptAsFailure: false }
-  const { errorInstance } = await fc.check(property, { seed, numRuns: 1_000_000_000, ...limits })
-  // The time limit doesn't stop the last program, which needs the suite's connections.
-  await running
+  const { errorInstance } = await runProperty(property, { seed, numRuns: 1_000_000_000 })
   if (broken !== undefined) return broken
   if (errorInstance instanceof Error) throw errorInstance
   const name = `${programs} random programs of seed ${seed}`

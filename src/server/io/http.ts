@@ -1,4 +1,4 @@
-/** Node's HTTP, loaded when it is needed. From Node 22 on, `import` would also load `fetch`: a quarter of a server's start. */
+/** Node's HTTP, loaded when it is needed. `import` would also load `fetch`: a quarter of a server's start. */
 import type { ClientRequest, IncomingMessage, RequestListener, Server, ServerOptions } from 'node:http'
 import type { RequestOptions } from 'node:https'
 import type { Readable } from 'node:stream'

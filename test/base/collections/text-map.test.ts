@@ -2,7 +2,7 @@
 // runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { TextMap, TextSet } from '../../../src/base/collections/text-map.js'
 
 /** They begin with each other, and end at and beside the borders of chunks. */
@@ -10,7 +10,7 @@ const texts = [1, 16_383, 16_384, 32_766, 32_767].flatMap((length) =>
   ['a', 'b'].map((last) => last.padStart(length, 'a')),
 )
 
-test('WIRE-85: texts of any length are added, found, listed and deleted as in a Map', (t) => {
+test('WIRE-85: texts of any length are added, found, listed and deleted as in a Map', async (t) => {
   const steps = fc.array(fc.tuple(fc.nat(texts.length - 1), fc.boolean()), { minLength: 20 })
   const agrees = fc.property(steps, (changes) => {
     const [model, map, set] = [new Map<string, number>(), new TextMap<number>(), new TextSet()]
@@ -27,5 +27,5 @@ test('WIRE-85: texts of any length are added, found, listed and deleted as in a 
     const keys = [...model.keys()]
     return isDeepStrictEqual([[...map], [...map.keys()], [...set]], [[...model], keys, keys])
   })
-  t.notThrows(() => fc.assert(agrees, { numRuns: 30 }))
+  await t.notThrowsAsync(() => fc.assert(agrees, { numRuns: 30 }))
 })

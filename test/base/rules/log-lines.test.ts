@@ -2,7 +2,7 @@
 // runner: computes, needs index
 import { readFileSync } from 'node:fs'
 import test, { type ExecutionContext } from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { findMessages } from '../../../src/base/rules/log-lines.js'
 import { type LogWordings, logWordings } from '../../../src/base/rules/log-wordings.js'
 import { explainFrom, readIndex } from '../../../src/cli/explain.js'
@@ -259,10 +259,10 @@ function assertAnswered(t: ExecutionContext, args: readonly string[]): void {
   }
 }
 
-inGate(test)('any text gets an answer', (t) => {
+inGate(test)('any text gets an answer', async (t) => {
   const part = fc.oneof(fc.constantFrom(...hostileParts), fc.string({ unit: 'binary', maxLength: 3 }))
   const argument = fc.array(part, { maxLength: 6 }).map((parts) => parts.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(argument, { maxLength: 3 }), (args) => assertAnswered(t, args)),
     { numRuns: runs(500) },
   )

@@ -1,11 +1,11 @@
 /** Parts of a run: which slices each has, and how its number is read. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isOwn, ownOf, readShard } from '../../../src/base/shards/shard.js'
 
-test('every unit of work is in exactly one part', (t) => {
-  fc.assert(
+test('every unit of work is in exactly one part', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), fc.nat(200), (of, slices) => {
       const all = Array.from({ length: slices }, (_, at) => at)
       const parts = Array.from({ length: of }, (_, at) => ownOf({ number: at + 1, of }, all))

@@ -1,7 +1,7 @@
 // runner: computes
 import { Readable } from 'node:stream'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LongLineError, splitLines } from '../../../src/base/text/split-lines.js'
 
 async function linesOf(chunks: Iterable<string>, maxLength = 100): Promise<string[]> {
@@ -12,7 +12,7 @@ async function linesOf(chunks: Iterable<string>, maxLength = 100): Promise<strin
 
 test('lines end at ASCII line ends only, wherever the chunks end', async (t) => {
   const chunk = fc.array(fc.constantFrom('a', 'é', '😀', '\u2028', '\r', '\n'), { maxLength: 4 })
-  const property = fc.asyncProperty(fc.array(chunk, { maxLength: 6 }), async (parts) => {
+  const property = fc.property(fc.array(chunk, { maxLength: 6 }), async (parts) => {
     const chunks = parts.map((part) => part.join(''))
     const expected = chunks.join('').split(/\r\n?|\n/)
     t.deepEqual(await linesOf(chunks), expected.at(-1) === '' ? expected.slice(0, -1) : expected)

@@ -1,7 +1,7 @@
 /** The numbered contents of channels. */
 // runner: computes
 import test, { type ExecutionContext } from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
@@ -203,7 +203,7 @@ const anyHavoc: fc.Arbitrary<Havoc> = fc.record(
 test('whatever processes and the world do, the fast form and the plain one agree', async (t) => {
   const tricks = fc.array(fc.array(trick, { maxLength: 2 }), { minLength: 3, maxLength: 3 })
   await fc.assert(
-    fc.asyncProperty(tricks, fc.array(anyHavoc, { maxLength: 1 }), async (tricks, havoc) => {
+    fc.property(tricks, fc.array(anyHavoc, { maxLength: 1 }), async (tricks, havoc) => {
       const network = puppets(tricks, havoc)
       const options = { request: requestOf('puppets'), maxDepth: 4, maxStates: 400 }
       const fast = await check(networkSpace(network), options)

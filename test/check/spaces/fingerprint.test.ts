@@ -1,7 +1,7 @@
 /** Fingerprints and the table of visited states. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
 import { canonical } from '../../../src/check/values/canonical.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
@@ -107,8 +107,8 @@ test('the two halves of a hash are independent of each other and of the text', (
   for (const ones of bits) t.true(Math.abs(ones / count - 0.5) < 0.05)
 })
 
-test('the table tells new fingerprints from those it holds, through growth', (t) => {
-  fc.assert(
+test('the table tells new fingerprints from those it holds, through growth', async (t) => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.integer(), fc.integer()), { minLength: 20, maxLength: 200, size: 'max' }),
       (pairs) => {

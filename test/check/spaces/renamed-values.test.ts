@@ -1,7 +1,7 @@
 /** Values under renamings. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { RenamedValues, Renamings } from '../../../src/check/spaces/network-symmetry.js'
 import { Interner } from '../../../src/check/values/interner.js'
 import { permutationsOf } from '../../../src/check/systems/ensemble-symmetry.js'
@@ -17,11 +17,11 @@ const rename = (value: unknown, to: readonly number[]): NamedServers => {
   return { self: to[self]!, others: others.map((other) => to[other]!).sort((a, b) => a - b) }
 }
 
-test('a value is called what renaming it gives, in whatever order values are asked for', (t) => {
+test('a value is called what renaming it gives, in whatever order values are asked for', async (t) => {
   const permutations = permutationsOf(3, 4)
   const process = fc.nat({ max: 3 })
   const named = fc.record({ self: process, others: fc.uniqueArray(process) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(named, { minLength: 1 }), (values) => {
       const interner = new Interner<unknown>()
       const renamed = new RenamedValues(new Renamings(permutations), interner, rename)

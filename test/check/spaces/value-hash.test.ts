@@ -1,7 +1,7 @@
 /** Equal values have equal hashes. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'
 import { hashValue } from '../../../src/check/values/value-hash.js'
 import { inGate } from '../../support/skips.js'
@@ -11,7 +11,7 @@ const key = (value: unknown): string => {
   return `${low} ${high}`
 }
 
-inGate(test)('two values have the same hash when they have the same text, and only then', (t) => {
+inGate(test)('two values have the same hash when they have the same text, and only then', async (t) => {
   const leaf = fc.constantFrom<unknown>(
     null,
     true,
@@ -35,7 +35,7 @@ inGate(test)('two values have the same hash when they have the same text, and on
   }))
   const seen = new Map<string, string>()
   const textOf = new Map<string, string>()
-  fc.assert(
+  await fc.assert(
     fc.property(value, (value) => {
       const [text, hash] = [canonical(value), key(value)]
       t.is(seen.get(text) ?? hash, hash, text)

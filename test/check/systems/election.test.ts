@@ -1,7 +1,7 @@
 /** The model `election`: a walk by its own functions, and the texts of its steps. */
 // runner: computes, large
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { patch } from '../../../spec/variants/patch.js'
 import { defineVariant } from '../../../spec/variants/variant.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
@@ -26,10 +26,10 @@ const system = electionSystem({
   repeats: true,
 })
 
-test('ELECTION-80 to ELECTION-86: hold along random walks with crashes, an observer and repeated notifications', (t) => {
+test('ELECTION-80 to ELECTION-86: hold along random walks with crashes, an observer and repeated notifications', async (t) => {
   const told = new Set<string>()
   let settled = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(1000), { minLength: 20, maxLength: 120 }), (choices) => {
       let { locals, world }: { locals: readonly ElectionLocal[]; world: BoundedElectionWorld } =
         system.initial()

@@ -33,10 +33,10 @@ function run(machines: Variant['machines'], ...lines: string[]): string {
 }
 
 for (const ids of [['tree', 'acl', 'permission', 'watches', 'session'], ['permission'], ['acl']])
-  test(`the unchanged machines ${ids.join(', ')} answer as the spec does`, (t) => {
+  test(`the unchanged machines ${ids.join(', ')} answer as the spec does`, async (t) => {
     const { step, differences } = serviceWith(Object.fromEntries(ids.map((id) => [id, chain()])))
     const spec = steady(serviceMachine)
-    for (const program of generatePrograms(runs(100), seed))
+    for (const program of await generatePrograms(runs(100), seed))
       t.deepEqual(runProgram(step, program), runProgram(spec, program), program.lines.join('\n'))
     t.deepEqual(differences, [])
   })

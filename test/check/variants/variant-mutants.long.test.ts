@@ -7,7 +7,7 @@ import { isNight } from '../../support/runs.js'
 
 test('an unrelated rule in replaces excuses no mutant that clients notice', async (t) => {
   t.timeout(1_800_000)
-  const trials = new MutantTrials(temporaryFolder(t), 1)
+  const trials = await MutantTrials.create(temporaryFolder(t), 1)
   let left = isNight ? 200 : 4
   for (const mutant of shuffleMutants(1)) {
     const trial = await trials.run(mutant)

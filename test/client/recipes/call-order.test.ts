@@ -1,6 +1,6 @@
 /** CLIENT-30, CLIENT-62: random programs make calls of all recipes without waiting, and they take effect in their order. */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Client, connect, type Held, ZooKeeperError } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../../support/relay.js'
@@ -74,7 +74,7 @@ test('CLIENT-30: a read shows the calls before it and none after it, and close o
   await using server = await startServer()
   await using other = await connect(server.address)
   const program = fc.array(fc.constantFrom(...singleRequests), { minLength: 1, maxLength: 8 })
-  const property = fc.asyncProperty(program, async (kinds) => {
+  const property = fc.property(program, async (kinds) => {
     const client = await newClient(server.address)
     const steps = await Promise.all(kinds.map((prepare, at) => prepare(client, `/${at}`)))
     const lock = await client.lock('/last')
@@ -93,7 +93,7 @@ test('CLIENT-61, CLIENT-62: writes through locks keep their place when connectio
   await using relay = await Relay.to(server.port)
   const fault = fc.constantFrom(null, null, true, 'answers' as const)
   const program = fc.array(fc.tuple(fc.constantFrom(...writes), fault), { minLength: 2, maxLength: 6 })
-  const property = fc.asyncProperty(program, async (kinds) => {
+  const property = fc.property(program, async (kinds) => {
     await using client = await newClient(relay.address)
     const steps = await Promise.all(kinds.map(([prepare], at) => prepare(client, `/${at}`)))
     const outcomes: Promise<string | null>[] = []
@@ -120,7 +120,7 @@ test('CLIENT-61, CLIENT-62: writes through locks keep their place when connectio
 test('calls of several requests keep their order for one queue, topic, counter or member', async (t) => {
   await using server = await startServer()
   const program = fc.array(fc.constantFrom('put', 'publish', 'set', 'setData'), { maxLength: 12 })
-  const property = fc.asyncProperty(program, async (kinds) => {
+  const property = fc.property(program, async (kinds) => {
     await using client = await newClient(server.address)
     const member = await client.join('/group', 'one')
     const calls = {

@@ -1,7 +1,7 @@
 /** Lines of a trace can be written and read back; invalid ones are rejected with a reason. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'
 import { traceCheckWith } from '../../../src/compare/traces/check-trace.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
@@ -28,7 +28,7 @@ function lines(...inputs: readonly { readonly type: string; readonly [key: strin
 const check = (trace: readonly string[], json = false) =>
   runCliCommand(({ write }) => traceCheckWith(service, trace, { json, write }))
 
-test('an event can be written and read back', (t) => {
+test('an event can be written and read back', async (t) => {
   const value = fc.record({
     zxid: fc.bigInt({ min: -(1n << 63n), max: (1n << 63n) - 1n }),
     data: fc.option(fc.uint8Array()),
@@ -36,7 +36,7 @@ test('an event can be written and read back', (t) => {
     list: fc.array(fc.string()),
     count: fc.integer(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(value, (fields) => {
       const event = {
         seq: 1,

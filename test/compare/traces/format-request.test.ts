@@ -1,11 +1,11 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { request } from '../../../src/conform/suite/random-programs.js'
 import { formatRequest } from '../../../src/compare/traces/format-request.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 
-test('a request is formatted as a command of scenario files', (t) => {
-  fc.assert(
+test('a request is formatted as a command of scenario files', async (t) => {
+  await fc.assert(
     fc.property(request, (text) => {
       const asked = parseRequest(text)
       t.deepEqual(parseRequest(formatRequest(asked)), asked, text)

@@ -4,7 +4,7 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { text as readAll } from 'node:stream/consumers'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { proxyWith } from '../../../src/cli/proxy/proxy-command.js'
@@ -56,7 +56,7 @@ async function through(
 
 /** Two clients that watch, write and read. */
 async function traffic(port: number): Promise<void> {
-  const texts = fc.sample(request, { numRuns: 600, seed: 11 })
+  const texts = await fc.sample(request, { numRuns: 600, seed: 11 })
   await Promise.all(
     [0, 1].map(async (half) => {
       const client = await connectClient({ port })

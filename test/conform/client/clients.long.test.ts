@@ -11,6 +11,7 @@ import { apacheJars, currentRelease } from '../../../tools/install/apache-releas
 import { curatorFolder, goModules, python } from '../../../tools/install/client-libraries.js'
 import { isNight } from '../../support/runs.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
+import { findProgram } from '../../support/find-program.js'
 
 const folder = new ScratchFolder('adapters')
 test.after.always(() => folder.remove())
@@ -20,14 +21,14 @@ const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-85']
 /** What `.ci/install` brings for a library, and a file of each part. The other libraries are installed by their tests. */
 const packages: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Apache's for Java": {
-    'default-jdk-headless': '/usr/bin/javac',
+    JDK: findProgram('javac'),
     zookeeper: apacheJars(currentRelease)[0]!,
   },
-  Curator: { 'default-jdk-headless': '/usr/bin/javac', Curator: curatorFolder },
-  "Apache's for C": { gcc: '/usr/bin/cc', 'libzookeeper-mt-dev': '/usr/include/zookeeper/zookeeper.h' },
+  Curator: { JDK: findProgram('javac'), Curator: curatorFolder },
+  "Apache's for C": { gcc: findProgram('cc'), 'libzookeeper-mt-dev': '/usr/include/zookeeper/zookeeper.h' },
   kazoo: { kazoo: python },
   aiozk: { aiozk: python },
-  'go-zookeeper/zk': { 'golang-go': '/usr/bin/go', 'go-zookeeper/zk': goModules },
+  'go-zookeeper/zk': { Go: findProgram('go'), 'go-zookeeper/zk': goModules },
 }
 
 const [own, ...others] = libraries

@@ -15,6 +15,7 @@ import { curatorJars } from '../../../tools/install/client-libraries.js'
 import { curatorCommand, python } from '../../interop/stock.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
 import { Relay } from '../../support/relay.js'
+import { findProgram } from '../../support/find-program.js'
 
 export type Library = 'Curator' | 'kazoo'
 
@@ -54,7 +55,7 @@ export class Workloads {
     const classes = newFolder()
     const files = readdirSync(sources).filter((name) => name.endsWith('.java'))
     const options = ['-J-XX:TieredStopAtLevel=1', '-proc:none', '-cp', curatorJars.join(':'), '-d', classes]
-    await promisify(execFile)('/usr/bin/javac', [...options, ...files], { cwd: sources })
+    await promisify(execFile)(findProgram('javac'), [...options, ...files], { cwd: sources })
     return new Workloads(classes)
   }
 
@@ -83,7 +84,7 @@ export class Workloads {
     if (library === 'kazoo') return spawn(python!, ['-B', join(sources, 'kazoo_workload.py')])
     const options = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData']
     const classPath = [this.classes, ...curatorJars].join(':')
-    return spawn('/usr/bin/java', [...options, '-cp', classPath, 'CuratorWorkload'])
+    return spawn(findProgram('java'), [...options, '-cp', classPath, 'CuratorWorkload'])
   }
 }
 

@@ -1,7 +1,7 @@
 /** The ids of `x509` entries: what Apache 3.8.0 takes, the spec and the server take too. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isDistinguishedName as isNameBySpec } from '../../../spec/acl/distinguished-name.js'
 import { isDistinguishedName } from '../../../src/core/acl/distinguished-name.js'
 
@@ -35,10 +35,10 @@ test('ACL-47: an x509 id is a distinguished name, as Apache reads it', (t) => {
   }
 })
 
-test('ACL-47: the server decides about any text as the spec does, and quickly about a long one', (t) => {
+test('ACL-47: the server decides about any text as the spec does, and quickly about a long one', async (t) => {
   const chunk = fc.constantFrom(...'CN= =;,+"\\#ab10. '.split(''), 'CN=', 'O=x', ',', '1.2=', '\\,', '#0a')
   const text = fc.array(chunk, { maxLength: 12 }).map((chunks) => chunks.join(''))
-  t.notThrows(() =>
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(text, (id) => isDistinguishedName(id) === isNameBySpec(id)),
       { numRuns: 5000 },

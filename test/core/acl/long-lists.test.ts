@@ -1,7 +1,7 @@
 /** Long ACLs and many identities get the decisions of short ones, for work that grows with their sum. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'
 import { Access } from '../../../src/core/acl/access.js'
 import { grants } from '../../support/permissions.js'
@@ -24,7 +24,7 @@ const entry = fc.record({
 })
 const client = fc.array(fc.constantFrom(...named, ...addresses), { maxLength: 2 })
 
-test('ACL-23, ACL-24: entries that match nobody change no decision, however many they are', (t) => {
+test('ACL-23, ACL-24: entries that match nobody change no decision, however many they are', async (t) => {
   const filler = new Array<Acl>(20).fill({ perms: Perms.ALL, id: { scheme: 'digest', id: 'nobody' } })
   const agrees = fc.property(
     fc.array(entry, { minLength: 1, maxLength: 4 }),
@@ -36,7 +36,7 @@ test('ACL-23, ACL-24: entries that match nobody change no decision, however many
       )
     },
   )
-  t.notThrows(() => fc.assert(agrees, { numRuns: 400 }))
+  await t.notThrowsAsync(() => fc.assert(agrees, { numRuns: 400 }))
 })
 
 test('WIRE-85: validating a long ACL and asking it many times reads each id a few times', (t) => {

@@ -1,7 +1,7 @@
 /** The choice of DIFF, TRUNC or SNAP is the spec's; and the committed log. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { choose as chooseInSpec } from '../../../spec/broadcast/synchronize.js'
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
@@ -47,8 +47,8 @@ const peers = fc
 /** How many of a history the committed log has lost. */
 const lost = fc.integer({ min: 0, max: 6 })
 
-test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-35: the choice is the spec’s', (t) => {
-  fc.assert(
+test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-35: the choice is the spec’s', async (t) => {
+  await fc.assert(
     fc.property(
       histories,
       lost,
@@ -79,8 +79,8 @@ test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-35: the 
   )
 })
 
-test('BROADCAST-34: with its log on disk a leader chooses as with a committed log that has all', (t) => {
-  fc.assert(
+test('BROADCAST-34: with its log on disk a leader chooses as with a committed log that has all', async (t) => {
+  await fc.assert(
     fc.property(wholeLogs, lost, peers, (all, gone, peer) => {
       const committedLog = new CommittedLog()
       for (const txn of all.slice(Math.min(gone, Math.max(0, all.length - 1))))

@@ -1,7 +1,7 @@
 /** A machine is refused by name, or takes the same steps as xstate. */
 // runner: computes, large
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type AnyMachineSnapshot,
   type AnyStateMachine,
@@ -41,7 +41,7 @@ function executed([snapshot, actions]: ReturnType<typeof transition<AnyStateMach
   return { value: pathOf(snapshot.value), context: snapshot.context }
 }
 
-test('machines from all of xstate’s vocabulary are refused by name, or take its steps', (t) => {
+test('machines from all of xstate’s vocabulary are refused by name, or take its steps', async (t) => {
   const counts = { agreed: 0, refused: 0, steps: 0, throws: 0, endless: 0 }
   const numRuns = isNight ? 10_000 : 300
   const property = fc.property(anyMachine, fc.nat(3), events, (made, input, list) => {
@@ -82,7 +82,7 @@ test('machines from all of xstate’s vocabulary are refused by name, or take it
     }
     counts.agreed++
   })
-  fc.assert(property, { numRuns, seed })
+  await fc.assert(property, { numRuns, seed })
   t.log(JSON.stringify(counts))
   t.true(counts.agreed > numRuns / 2 && counts.refused > 0)
 })

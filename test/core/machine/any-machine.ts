@@ -1,5 +1,5 @@
 /** Random machines from all of xstate's vocabulary. Most use only what the compiler runs; the others have one more feature. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as xstate from 'xstate'
 
 const { and, assign, not, or, stateIn } = xstate
@@ -155,7 +155,7 @@ export const anyMachine = fc
         ...inner(path).map((each) => `.${each.at(-1)}`),
         ...(path === '' ? [] : inner(path.slice(0, -2)).map((each) => each.at(-1))),
       ]
-      const aimed = (list: NonNullable<typeof on>[string]) =>
+      const aimed = (list: (typeof on)['E']) =>
         list.map((each) => ({ ...each, target: targets[(each.target ?? Number.NaN) % targets.length] }))
       const names = inner(path).map((each) => each.at(-1)!)
       const own = {

@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, initialTransition, raise, setup, transition, type AnyStateMachine } from 'xstate'
 import { compilePure, type PureState, type PureStep } from '../../../src/core/machine/compile-pure.js'
 import { CompileError } from '../../../src/core/machine/structure.js'
@@ -55,10 +55,10 @@ const walks = fc.array(
 
 inGate(test)(
   "a compiled pure step equals xstate's transition: state, context and actions, on random machines and walks",
-  (t) => {
+  async (t) => {
     let steps = 0
     let followed = 0
-    fc.assert(
+    await fc.assert(
       fc.property(machines, walks, (definition, walk) => {
         const context: Context = { trail: [], last: '', fuel: 2 }
         const machine = machineSetup.createMachine({ ...definition, context } as Parameters<

@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   Actor,
   assign,
@@ -55,8 +55,8 @@ const inputs = fc.array(
 
 inGate(test)(
   "a compiled step equals xstate's transition: states and actions, in order, on random machines and walks",
-  (t) => {
-    fc.assert(
+  async (t) => {
+    await fc.assert(
       fc.property(machines, inputs, (definition, walk) => {
         const context: Context = { flags: {}, ran: [] }
         const machine = machineSetup.createMachine({ ...definition, context } as Parameters<
@@ -109,7 +109,7 @@ type Fuelled = Context & { fuel: number }
 
 inGate(test)(
   'with `always` and mutable contexts, the tables and xstate’s actors take the same steps',
-  (t) => {
+  async (t) => {
     let eventless = 0
     const property = fc.property(randomMachines({ always: true }), inputs, (definition, walk) => {
       const machine: AnyStateMachine = createMachine(definition as never, fuelled as never)
@@ -132,7 +132,7 @@ inGate(test)(
       })
       assert.deepEqual(tables, actors)
     })
-    fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: 150 })
     t.true(eventless > 0)
   },
 )

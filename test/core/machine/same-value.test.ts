@@ -1,18 +1,18 @@
 // runner: computes
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import test from 'ava'
 import { isSameValue } from '../../../src/core/machine/same-value.js'
 
-test("two values are equal where Node's own comparison says so", (t) => {
+test("two values are equal where Node's own comparison says so", async (t) => {
   const value = fc.oneof(
     fc.jsonValue(),
     fc.uint8Array(),
     fc.uniqueArray(fc.nat()).map((all) => new Set(all)),
   )
-  t.notThrows(() => {
-    fc.assert(fc.property(value, value, (a, b) => isSameValue(a, b) === isDeepStrictEqual(a, b)))
-    fc.assert(fc.property(value, (a) => isSameValue(a, structuredClone(a))))
+  await t.notThrowsAsync(async () => {
+    await fc.assert(fc.property(value, value, (a, b) => isSameValue(a, b) === isDeepStrictEqual(a, b)))
+    await fc.assert(fc.property(value, (a) => isSameValue(a, structuredClone(a))))
   })
 })
 

@@ -1,7 +1,7 @@
 /** The server's quorums are the spec's, for every set of small ensembles. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { hierarchical, isQuorum, majority, weightOf } from '../../../spec/quorum/quorum.js'
 import { subsets } from '../../../spec/notation/subsets.js'
 import { QuorumVerifier } from '../../../src/core/quorum/quorum-verifier.js'
@@ -18,10 +18,10 @@ test('QUORUM-11, QUORUM-12, QUORUM-13: majorities are those of the spec, whateve
   }
 })
 
-test('QUORUM-20, QUORUM-21, QUORUM-23, QUORUM-24: groups and weights decide as in the spec', (t) => {
+test('QUORUM-20, QUORUM-21, QUORUM-23, QUORUM-24: groups and weights decide as in the spec', async (t) => {
   const weights = fc.array(fc.nat(3), { minLength: 5, maxLength: 5 })
   const split = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 5, maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(weights, split, (given, groupOf) => {
       const voters = [1, 2, 3, 4, 5]
       const groups = [1, 2, 3].map((group) => voters.filter((_, at) => groupOf[at] === group))

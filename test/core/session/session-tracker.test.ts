@@ -1,7 +1,7 @@
 /** The session tracker: ids, expiry and closing. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { check, claim, type Session } from '../../support/session-model.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { SessionTracker } from '../../../src/core/session/session-tracker.js'
@@ -83,14 +83,14 @@ test('SESSION-60: a session that is closing does not fall due a second time', (t
   t.deepEqual(tracker.overdue(9000), [])
 })
 
-test('SESSION-31, SESSION-83: a session expires after its timeout and within a tick of it, whenever it was active', (t) => {
+test('SESSION-31, SESSION-83: a session expires after its timeout and within a tick of it, whenever it was active', async (t) => {
   const steps = fc.array(
     fc.record({ id: fc.bigInt(1n, 4n), after: fc.nat(400), timeout: fc.integer({ min: 200, max: 900 }) }),
     {
       maxLength: 60,
     },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (heard) => {
       const tracker = trackerAt(0)
       const last = new Map<bigint, number>()
@@ -114,9 +114,9 @@ test('SESSION-31, SESSION-83: a session expires after its timeout and within a t
   t.pass()
 })
 
-test('SESSION-81: only its end takes a session out of closing, and nothing out of ended', (t) => {
+test('SESSION-81: only its end takes a session out of closing, and nothing out of ended', async (t) => {
   const event = fc.constantFrom('touch', 'close', 'overdue', 'add')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 20 }), (events) => {
       const tracker = trackerAt(0)
       tracker.add(7n, 200, 0)
@@ -137,13 +137,13 @@ test('SESSION-81: only its end takes a session out of closing, and nothing out o
   t.pass()
 })
 
-test('SESSION-50, SESSION-51, SESSION-54: a request counts through the server that its session was opened on or renewed through last', (t) => {
+test('SESSION-50, SESSION-51, SESSION-54: a request counts through the server that its session was opened on or renewed through last', async (t) => {
   const sids = fc.integer({ min: 1, max: 3 })
   const step = fc.oneof(
     fc.record({ does: fc.constant('claim' as const), id: fc.bigInt(1n, 3n), sid: sids }),
     fc.record({ does: fc.constant('close' as const), id: fc.bigInt(1n, 2n), sid: sids }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const tracker = trackerAt(0)
       let model: ReadonlyMap<bigint, Session> = new Map()

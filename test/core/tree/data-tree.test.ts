@@ -1,7 +1,7 @@
 /** Replaying a log over a fuzzy snapshot or over itself gives the same tree, and its counts are right. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ErrorCode, OpCode, type Acl } from '../../../spec/vocabulary/index.js'
 import { Access } from '../../../src/core/acl/access.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
@@ -140,8 +140,8 @@ test('TREE-81: a failed multi leaves no outstanding changes', (t) => {
   t.is(tree.get('/a/x'), undefined)
 })
 
-test('SERVICE-23: writes prepared before earlier ones are applied give the same tree', (t) => {
-  fc.assert(
+test('SERVICE-23: writes prepared before earlier ones are applied give the same tree', async (t) => {
+  await fc.assert(
     fc.property(writes, fc.integer({ min: 1, max: 8 }), (requests, behind) => {
       const one = new DataTree(options)
       const other = new DataTree(options)
@@ -164,9 +164,9 @@ const parentCreatedAgain: WriteRequest[] = [
   { op: 'create', path: '/b/x', data: new Uint8Array(3), acl, flags: 0 },
 ]
 
-test('a log applied over a tree that has a part of it gives the same tree', (t) => {
+test('a log applied over a tree that has a part of it gives the same tree', async (t) => {
   // A fuzzy snapshot has the zxid `from`, and changes up to `to`.
-  fc.assert(
+  await fc.assert(
     fc.property(writes, fc.nat(40), fc.nat(40), (requests, from, to) => {
       const expected = new DataTree(options)
       const log = run(expected, requests)
@@ -195,7 +195,7 @@ test('a log applied over a tree that has a part of it gives the same tree', (t) 
   )
 })
 
-test('TREE-93, TREE-94: a quota’s counts are those of its znodes', (t) => {
+test('TREE-93, TREE-94: a quota’s counts are those of its znodes', async (t) => {
   const quota: WriteRequest[] = [
     '/zookeeper/quota/a',
     '/zookeeper/quota/a/zookeeper_limits',
@@ -207,7 +207,7 @@ test('TREE-93, TREE-94: a quota’s counts are those of its znodes', (t) => {
     acl,
     flags: 0,
   }))
-  fc.assert(
+  await fc.assert(
     fc.property(writes, writes, (before, after) => {
       const tree = new DataTree(options)
       run(tree, [...before, ...quota, ...after])

@@ -2,7 +2,7 @@
 // runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CreateMode, type MultiOp, openAcl } from '../../../spec/vocabulary/index.js'
 import { Access } from '../../../src/core/acl/access.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
@@ -57,7 +57,7 @@ const write = fc.oneof(
   fc.tuple(path, fc.nat(2000)).map(([one, length]) => setData(one, 'x'.repeat(length))),
 )
 
-test('TREE-76, TREE-94: the size of a subtree is right, whenever it is first asked for', (t) => {
+test('TREE-76, TREE-94: the size of a subtree is right, whenever it is first asked for', async (t) => {
   const agrees = fc.property(fc.array(fc.array(write, { minLength: 5 }), { minLength: 3 }), (rounds) => {
     const writer = new Writer()
     const { tree } = writer
@@ -74,10 +74,10 @@ test('TREE-76, TREE-94: the size of a subtree is right, whenever it is first ask
       return count === below.length && bytes === sum && tree.countBelow('/a') === Math.max(count - 1, 0)
     })
   })
-  t.notThrows(() => fc.assert(agrees, { numRuns: 40 }))
+  await t.notThrowsAsync(() => fc.assert(agrees, { numRuns: 40 }))
 })
 
-test('TREE-91: a path falls under the longest quota above it, while quotas come and go', (t) => {
+test('TREE-91: a path falls under the longest quota above it, while quotas come and go', async (t) => {
   const agrees = fc.property(fc.array(fc.constantFrom('', ...paths)), (changes) => {
     const [quotas, model] = [new QuotaPaths(), new Set<string>()]
     for (const one of changes) for (const set of [quotas, model]) set[model.has(one) ? 'delete' : 'add'](one)
@@ -85,7 +85,7 @@ test('TREE-91: a path falls under the longest quota above it, while quotas come 
       (one) => quotas.covering(one) === paths.findLast((top) => model.has(top) && isAtOrBelow(one, top)),
     )
   })
-  t.notThrows(() => fc.assert(agrees))
+  await t.notThrowsAsync(() => fc.assert(agrees))
 })
 
 test('TREE-93, TREE-95: the parts of a multi count in their order, also in a long text', (t) => {
@@ -100,7 +100,7 @@ test('TREE-93, TREE-95: the parts of a multi count in their order, also in a lon
   t.is(text(), `count=13,bytes=23=;${key}=7`)
 })
 
-test('SESSION-33: a session owns the znodes that all proposed writes leave it', (t) => {
+test('SESSION-33: a session owns the znodes that all proposed writes leave it', async (t) => {
   const step = fc.tuple(write, fc.constantFrom(1n, 2n), fc.constantFrom(0, 0, 1, 2))
   const agrees = fc.property(fc.array(step, { minLength: 30 }), (steps) => {
     const writer = new Writer()
@@ -112,7 +112,7 @@ test('SESSION-33: a session owns the znodes that all proposed writes leave it', 
       return isDeepStrictEqual(outstanding.ephemeralsOf(session).sort(), owned.sort())
     })
   })
-  t.notThrows(() => fc.assert(agrees))
+  await t.notThrowsAsync(() => fc.assert(agrees))
 })
 
 test('WIRE-85: sessions that end together read each proposed change once', (t) => {

@@ -1,7 +1,7 @@
 /** The records of znodes behave like a map of objects, wherever their bytes move, and take little more memory than their content. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Acl, openAcl } from '../../../spec/vocabulary/index.js'
 import { FrozenTree } from '../../../src/core/tree/frozen-tree.js'
 import { parentOf } from '../../../src/core/tree/paths.js'
@@ -39,7 +39,7 @@ const step = fc.record({
   perms: fc.nat(3),
 })
 
-test('SERVICE-72: records equal a map after any changes, and a frozen tree stays as it was', (t) => {
+test('SERVICE-72: records equal a map after any changes, and a frozen tree stays as it was', async (t) => {
   const property = fc.property(fc.array(step, { minLength: 150, maxLength: 300 }), (steps) => {
     const records = withRoot()
     const model = new Map<string, Plain>([['', { data: null, acl: openAcl }]])
@@ -84,7 +84,7 @@ test('SERVICE-72: records equal a map after any changes, and a frozen tree stays
     }
     t.deepEqual([...seen].sort(), [...frozen!.model].sort())
   })
-  fc.assert(property, { numRuns: runs(50) })
+  await fc.assert(property, { numRuns: runs(50) })
 })
 
 test('the memory of deleted and changed znodes is given back', (t) => {
@@ -110,7 +110,7 @@ test('the children of a deleted znode don’t belong to the next one with its id
   t.deepEqual([childNames(records, records.get('/b')!), records.get('/b')!.childCount], [['own'], 1])
 })
 
-test('the index finds every id among equal and neighbouring hashes, after any deletions', (t) => {
+test('the index finds every id among equal and neighbouring hashes, after any deletions', async (t) => {
   const hashes = fc.array(fc.integer({ min: -3, max: 3 }), { maxLength: 40, size: 'max' })
   const property = fc.property(hashes, fc.array(fc.nat(39), { size: 'medium' }), (added, deleted) => {
     const index = new HashIndex()
@@ -120,5 +120,5 @@ test('the index finds every id among equal and neighbouring hashes, after any de
       (hash, id) => index.find(hash, (each) => each === id) === (deleted.includes(id) ? none : id),
     )
   })
-  t.notThrows(() => fc.assert(property, { numRuns: runs(1000) }))
+  await t.notThrowsAsync(() => fc.assert(property, { numRuns: runs(1000) }))
 })

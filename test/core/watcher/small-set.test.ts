@@ -1,7 +1,7 @@
 /** The small set behaves like a Set. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   anyOf,
   intern,
@@ -15,8 +15,8 @@ import {
 
 const change = fc.record({ adds: fc.boolean(), value: fc.nat(24) })
 
-test('added and removed values leave the content of a Set, from none to many', (t) => {
-  fc.assert(
+test('added and removed values leave the content of a Set, from none to many', async (t) => {
+  await fc.assert(
     fc.property(fc.nat(24), fc.array(change, { maxLength: 120 }), (size, later) => {
       // Random changes alone seldom fill it enough to become a Set.
       const changes = [...Array.from({ length: size }, (_, value) => ({ adds: true, value })), ...later]

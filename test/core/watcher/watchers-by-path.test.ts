@@ -1,7 +1,7 @@
 /** The table of watches behaves like a plain list. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { WatchTable, type Table } from '../../../src/core/watcher/watchers-by-path.js'
 
@@ -77,8 +77,8 @@ const command = fc.oneof(
   { weight: 3, arbitrary: fc.record({ do: fc.constant('fire' as const), type, path }) },
 )
 
-test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the same watchers as a plain list, each once', (t) => {
-  fc.assert(
+test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the same watchers as a plain list, each once', async (t) => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 60 }), (commands) => {
       const watches = new WatchTable()
       const plain = new PlainWatches()
@@ -106,8 +106,8 @@ test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the sam
   t.pass()
 })
 
-test('WATCHER-81, WATCHER-82: after all connections have closed, the table is empty', (t) => {
-  fc.assert(
+test('WATCHER-81, WATCHER-82: after all connections have closed, the table is empty', async (t) => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 40 }), (commands) => {
       const watches = new WatchTable()
       for (const each of commands) if (each.do === 'add') watches.add(each.table, each.path, each.watcher)
@@ -130,8 +130,8 @@ test('WATCHER-34: a recursive watch fires for changes below until its connection
   t.is(fire(watches, EventType.NodeDeleted, '/a/b'), undefined)
 })
 
-test('the most watched paths are those with the most data watches, in descending order', (t) => {
-  fc.assert(
+test('the most watched paths are those with the most data watches, in descending order', async (t) => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 30, size: 'max' }),
       fc.integer({ min: 1, max: 4 }),

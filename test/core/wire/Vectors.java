@@ -1,6 +1,6 @@
 // The bytes that Apache ZooKeeper's own classes give to records; test/core/wire/vectors.txt is what this prints:
 //   java -cp '/usr/share/java/*' test/core/wire/Vectors.java > test/core/wire/vectors.txt
-// (Debian: zookeeper, default-jdk-headless).
+// (a JDK, and Debian's zookeeper).
 import java.io.*;
 import java.util.*;
 import org.apache.jute.BinaryOutputArchive;

@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   FrameError,
   FrameSplitter,
@@ -15,10 +15,10 @@ import {
 } from '../../../src/core/wire/index.js'
 import { request } from '../../support/arbitraries.js'
 
-test('random and mutated bytes are decoded or throw a MarshallingError', (t) => {
+test('random and mutated bytes are decoded or throw a MarshallingError', async (t) => {
   const ops = [...requestNames.values()]
   let refused = 0
-  fc.assert(
+  await fc.assert(
     fc.property(
       request,
       fc.uint8Array({ maxLength: 60 }),
@@ -63,8 +63,8 @@ test('an error has the place, what was expected and what was found', (t) => {
   t.throws(() => new JuteReader(Buffer.alloc(3)).int(), { message: /an int of 4 bytes, found 3 bytes left/ })
 })
 
-test('frames arrive whole however the stream is split', (t) => {
-  fc.assert(
+test('frames arrive whole however the stream is split', async (t) => {
+  await fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 6 }),
       fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1 }),

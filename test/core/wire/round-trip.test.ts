@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   argumentsOf,
   OpCode,
@@ -41,8 +41,8 @@ import {
 } from '../../support/arbitraries.js'
 import { writeFields } from '../../../src/core/wire/fields.js'
 
-test('WIRE-30: every request survives its frame', (t) => {
-  fc.assert(
+test('WIRE-30: every request survives its frame', async (t) => {
+  await fc.assert(
     fc.property(request, fc.integer({ min: 1, max: 1e6 }), (value, xid) => {
       const writer = new JuteWriter(8)
       writeRequest(writer, xid, value)
@@ -58,15 +58,15 @@ test('WIRE-30: every request survives its frame', (t) => {
   t.pass()
 })
 
-test('WIRE-50: the records that are spelled out for speed have the layout of the table', (t) => {
+test('WIRE-50: the records that are spelled out for speed have the layout of the table', async (t) => {
   const [fast, byTable] = [new JuteWriter(), new JuteWriter()]
-  for (const each of fc.sample(request, 600)) {
+  for (const each of await fc.sample(request, { numRuns: 600 })) {
     writeRequest(fast, 1, each)
     writeFields(byTable, each, argumentsOf(each.op), argumentCodecs)
     t.deepEqual(fast.take().subarray(12), byTable.take(), each.op)
   }
   for (const op of operationNames.filter((each) => each !== 'reconfig' && each !== 'addWatch'))
-    for (const result of fc.sample(arbitraryResult(op), 5)) {
+    for (const result of await fc.sample(arbitraryResult(op), { numRuns: 5 })) {
       writeResult(fast, result)
       writeFields(byTable, result, resultFieldsOf(op), resultCodecs)
       const written = fast.take()
@@ -75,8 +75,8 @@ test('WIRE-50: the records that are spelled out for speed have the layout of the
     }
 })
 
-test('every transaction survives', (t) => {
-  fc.assert(
+test('every transaction survives', async (t) => {
+  await fc.assert(
     fc.property(transaction, (value) => {
       const writer = new JuteWriter(8)
       writeTransaction(writer, value)
@@ -88,8 +88,8 @@ test('every transaction survives', (t) => {
   t.pass()
 })
 
-test('replies survive: Stat, ACLs, the parts of a multi', (t) => {
-  fc.assert(
+test('replies survive: Stat, ACLs, the parts of a multi', async (t) => {
+  await fc.assert(
     fc.property(stat, acls, text, bytes, long, (aStat, someAcls, path, data, zxid) => {
       const results: NonNullable<Reply['result']>[] = [
         { op: 'getData', data, stat: aStat },
@@ -179,8 +179,8 @@ test('a lone surrogate is written as a question mark, a pair as UTF-8', (t) => {
   t.is(writer.take().toString('hex'), '00000004' + 'f09f9880')
 })
 
-test('a time is read as it was written, and buffers are copies of their own', (t) => {
-  fc.assert(
+test('a time is read as it was written, and buffers are copies of their own', async (t) => {
+  await fc.assert(
     fc.property(fc.integer({ min: -(2 ** 53) + 1, max: 2 ** 53 - 1 }), (value) => {
       const writer = new JuteWriter()
       writer.long(BigInt(value))

@@ -1,4 +1,4 @@
-/** Short buffers don't abort optimized code. Only Node 26.15 can fail here, and the gate runs long tests on it. */
+/** Short buffers don't abort optimized code. Only Node 26.15 can fail here. */
 import test from 'ava'
 import { runNode } from '../../support/cli.js'
 

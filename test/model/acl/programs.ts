@@ -1,5 +1,5 @@
 /** Programs of clients that aim at access control: one branch of the tree, whose ACLs change, and every request on it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AskedAcl, CreateMode, extensions, type Request } from '../../../spec/vocabulary/index.js'
 import { type Action, connect, send } from '../support/lockstep.js'
 import { addresses, askedAcl, permissionBits, proof, proofs } from './samples.js'

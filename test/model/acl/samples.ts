@@ -1,5 +1,5 @@
 /** The configurations, identities, entries and proofs from which the model test of ACLs builds its cases. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AclSettings, digestOf } from '../../../spec/acl/identities.js'
 import type { Acl, AskedAcl, Id, Request } from '../../../spec/vocabulary/index.js'
 import type { ServerConfig } from '../../../src/server/config/config.js'

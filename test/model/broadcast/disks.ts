@@ -1,5 +1,5 @@
 /** Disks with a history of some epochs, part of it in a snapshot, and the settings that both roles share. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Disk, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { restore } from '../../../spec/broadcast/store.js'
 import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'

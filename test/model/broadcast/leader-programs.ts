@@ -1,5 +1,5 @@
 /** The commands that a leader gets: programs that fast-check builds from blocks, and the scopes of the paths. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import type { Scope } from './comparison.js'
 import { buildDisk, disks, threeVoters, versioned } from './disks.js'

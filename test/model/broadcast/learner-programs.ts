@@ -1,5 +1,5 @@
 /** The commands that a learner gets: programs that fast-check builds from blocks, and the scopes of the paths. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Ensemble, Members } from '../../../spec/broadcast/broadcast-types.js'
 import type { Scope } from './comparison.js'
 import { buildDisk, disks, threeVoters, versioned } from './disks.js'

@@ -1,5 +1,5 @@
 /** The commands and the faults that whole servers get. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Fault, Schedule } from '../../../src/simulate/ensemble/fault.js'
 import { type Command, everyone, observer, type ServerProgram, type Who } from './servers.js'
 

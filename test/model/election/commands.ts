@@ -1,5 +1,5 @@
 /** What can happen to a server in an election, and generators that aim at quorums, ties and deadlines. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Ensemble, Heard, OwnHistory, ServerState, Vote } from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'

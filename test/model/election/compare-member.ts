@@ -1,5 +1,5 @@
 /** Runs commands on a member's whole election, with its configuration, timer and connections, and on the spec's. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Ensemble, Heard } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { silent } from '../../../src/base/platform/logger.js'

@@ -1,6 +1,6 @@
 /** When a member begins to look (ELECTION-64), and with which zxid (ELECTION-22): generated lives beside the rules. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unknownZxid } from '../../../spec/election/vote.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { Random } from '../../../src/base/random/random.js'

@@ -1,5 +1,5 @@
 /** What can happen on a server's election port, with generators and with the bytes of ELECTION-71 to ELECTION-74. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** The server under test. Servers 1 and 3 are in its first configuration, at the ports 1 and 3. */
 export const ownSid = 2

@@ -1,6 +1,6 @@
 /** A model of ELECTION-39: when a member replaces the connection of a server that sends nothing. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { reconnectsAt } from '../../../spec/election/election-timers.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { five, fresh, hear, tick } from './commands.js'

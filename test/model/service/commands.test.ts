@@ -3,7 +3,7 @@
  * notifications must be equal, the spec's invariants hold, and the server's trace is accepted. A counterexample is printed as a scenario.
  */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Coverage, transitionsOf } from '../../../src/compare/traces/rule-coverage.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { runs } from '../../support/runs.js'
@@ -17,11 +17,11 @@ test('SERVICE-11, SERVICE-23, SERVICE-40: the serverâ€™s outputs equal the specâ
   t.timeout(300_000)
   const coverage = new Coverage()
   await fc.assert(
-    fc.asyncProperty(run, async (blocks) => {
+    fc.property(run, async (blocks) => {
       const { difference } = await sideBySide(blocks, coverage)
       if (difference !== undefined) throw new Error(difference)
     }),
-    { examples: tours.map((tour) => [tour]), numRuns: tours.length + numRuns, includeErrorInReport: true },
+    { examples: tours.map((tour) => [tour]), numRuns: tours.length + numRuns },
   )
   const missed = transitionsOf(service.machine).filter((name) => !coverage.transitions.has(name))
   t.deepEqual(missed.sort(), Object.keys(beyond).sort())

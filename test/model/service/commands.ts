@@ -1,5 +1,5 @@
 /** Random commands of several clients for a server without other clients. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { request as usual } from '../../../src/conform/suite/random-programs.js'
 
 /** Commands for a server without other clients. */

@@ -3,7 +3,7 @@
  * pending writes.
  */
 import test, { type ExecutionContext } from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { nodeHash } from '../../../src/server/io/hash.js'
@@ -198,7 +198,7 @@ async function accepted(t: ExecutionContext, server: BareServer): Promise<Verdic
 
 test('SERVICE-20, SERVICE-25, SERVICE-55: the trace of a server with pending writes is accepted', async (t) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(act, { minLength: 5, maxLength: 60 }), async (acts) => {
+    fc.property(fc.array(act, { minLength: 5, maxLength: 60 }), async (acts) => {
       const server = new BareServer()
       for (const who of names) server.connect(who, false)
       server.durable()
@@ -215,7 +215,7 @@ test('SERVICE-20, SERVICE-25, SERVICE-55: the trace of a server with pending wri
           `${server.trace.slice(0, rejection.event?.seq).slice(-30).join('\n')}\n${explain(rejection)}`,
         )
     }),
-    { numRuns: Number(process.env.COMPARE_RUNS ?? runs(250)), includeErrorInReport: true },
+    { numRuns: Number(process.env.COMPARE_RUNS ?? runs(250)) },
   )
   t.pass()
 })

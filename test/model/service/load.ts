@@ -1,6 +1,6 @@
 /** Random concurrent load on a real server, which records a trace. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Client } from '../../../src/client/recording-client.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
@@ -32,8 +32,8 @@ export async function traceOfLoad(seed: number, clients = 4, bursts = 8, burst =
 }
 
 async function oneClient(port: number, seed: number, bursts: number, burst: number): Promise<void> {
-  const requests = fc.sample(request, { numRuns: bursts * burst, seed })
-  const chances = fc.sample(fc.nat(9), { numRuns: bursts, seed })
+  const requests = await fc.sample(request, { numRuns: bursts * burst, seed })
+  const chances = await fc.sample(fc.nat(9), { numRuns: bursts, seed })
   let client: Client | undefined
   for (const chance of chances) {
     if (client === undefined || client.isClosed) client = await connectClient({ port, timeOut: 8000 })

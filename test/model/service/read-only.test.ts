@@ -4,7 +4,7 @@
  */
 // runner: large
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runs } from '../../support/runs.js'
 import { block } from './commands.js'
 import { sideBySide } from '../support/side-by-side.js'
@@ -40,11 +40,11 @@ const run = fc
 test('SERVICE-81, SERVICE-82, SERVICE-84, SERVICE-85: a read-only server behaves like the spec', async (t) => {
   t.timeout(300_000)
   await fc.assert(
-    fc.asyncProperty(run, async (of) => {
+    fc.property(run, async (of) => {
       const { difference } = await sideBySide(of)
       if (difference !== undefined) throw new Error(difference)
     }),
-    { numRuns, includeErrorInReport: true },
+    { numRuns },
   )
   t.pass()
 })

@@ -1,5 +1,5 @@
 /** Programs for the model test of sessions, from the aimed blocks: with random choices and disturbances, and without. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { blocks, type Choices } from './blocks.js'
 import {
   catchUp,

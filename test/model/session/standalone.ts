@@ -1,5 +1,5 @@
 /** Random scenarios for a standalone server. They start with a tick, so their waits end exactly where sessions become overdue. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 type Scenario = readonly (readonly string[])[]
 

@@ -2,7 +2,8 @@
  * Runs generated programs, and shortens a failing one. The generators combine blocks of commands, and fast-check only removes
  * entire blocks. So a second pass deletes single commands for as long as the program still fails in the same way.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { runProperty } from '../../../src/conform/suite/run-property.js'
 
 /** A list of commands, or a setup together with one. */
 type Program = readonly unknown[] | { readonly commands: readonly unknown[] }
@@ -25,10 +26,11 @@ export async function assertPrograms<Generated extends Program>(
   run: (program: Generated) => unknown,
   parameters: fc.Parameters<[Generated]>,
 ): Promise<void> {
-  const property = fc.asyncProperty(programs, async (program) => void (await run(program)))
-  const result = await fc.check(property, parameters)
+  const property = fc.property(programs, async (program) => void (await run(program)))
+  const result = await runProperty(property, parameters)
   if (!result.failed) return
-  if (result.counterexample === null) throw new Error(fc.defaultReportMessage(result))
+  if (result.counterexample === null)
+    throw new Error(`No program has failed, but ${result.numSkips} were rejected`)
   const [found] = result.counterexample
   const { program, error } = await deleteCommands(found, result.errorInstance, run)
   const origin = `seed ${result.seed}, path "${result.counterexamplePath}"`

@@ -1,5 +1,5 @@
 /** Random programs that aim at watches: three clients, one branch of the tree, and blocks that set a watch and then write. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Action, connect, disconnect, send } from '../support/lockstep.js'
 
 type Block = fc.Arbitrary<readonly Action[]>

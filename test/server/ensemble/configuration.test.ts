@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Configuration as Members, Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, activeOf, see, seeFirst, seenBy } from '../../../spec/broadcast/members.js'
 import { silent } from '../../../src/base/platform/logger.js'
@@ -24,7 +24,7 @@ const text = (servers: readonly string[], version: number) =>
   [...servers, `version=${version.toString(16)}`].join('\n')
 const read = (servers: readonly string[], version = 0) => readConfigText(text(servers, version), 'test')
 
-test('BROADCAST-100, BROADCAST-101, RECONFIGURATION-41: a server has the model’s configuration', (t) => {
+test('BROADCAST-100, BROADCAST-101, RECONFIGURATION-41: a server has the model’s configuration', async (t) => {
   const voters = (count: number) => ({
     participants: Array.from({ length: count }, (_, at) => at + 1),
     observers: [],
@@ -32,7 +32,7 @@ test('BROADCAST-100, BROADCAST-101, RECONFIGURATION-41: a server has the model�
   const told = fc.record({ count: fc.constantFrom(3, 4), version: fc.integer({ min: 0, max: 5 }) })
   const step = fc.record({ kind: fc.constantFrom('propose', 'activate', 'hear', 'lead'), told })
   const textOf = ({ participants, version }: Members) => text(four.slice(0, participants.length), version)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const configuration = new Configuration(read(three), { isVersioned: true, logger: silent })
       let known: Ensemble = { ...ensemble, ...voters(3), version: 0, pending: null }

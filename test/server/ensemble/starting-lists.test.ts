@@ -2,7 +2,7 @@
 // runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type EnsembleConfig,
   hasSameVotes,
@@ -175,7 +175,7 @@ const key = fc.constantFrom('set', 'removed', 'never')
 
 inGate(test)(
   'RECONFIGURATION-56: without an operator’s choice, no start forgets the votes of a reconfig',
-  (t) => {
+  async (t) => {
     const lines = servers('1', '1', '1x', '1w', '1l')
     const drawn = fc.record({
       listed: versioned(lines, '0.0', '0.0', '1.0', '1.3', '1.4'),
@@ -197,13 +197,13 @@ inGate(test)(
         (versionOf(newest) <= versionOf(found.active) || counts(newest!, pending))
       )
     }
-    t.notThrows(() => fc.assert(fc.property(drawn.map(find), forgetsNothing), { numRuns: 5000 }))
+    await t.notThrowsAsync(() => fc.assert(fc.property(drawn.map(find), forgetsNothing), { numRuns: 5000 }))
   },
 )
 
 inGate(test)(
   'RECONFIGURATION-56: a copy of a folder or of version-2 never makes a server contact the original',
-  (t) => {
+  async (t) => {
     const original = servers('1', '1w', '1l').filter((lines) => /2|4/.test(lines))
     const first = fc.oneof(original, fc.constantFrom('1', '1w', '1l'))
     const own = fc
@@ -231,6 +231,6 @@ inGate(test)(
       const used = decided.row === 'contradicted' ? [] : [decided.active, decided.pending ?? decided.active]
       return used.every((each) => !/=server[2-4]/.test(serversText(each)))
     }
-    t.notThrows(() => fc.assert(fc.property(drawn.map(find), staysApart), { numRuns: 5000 }))
+    await t.notThrowsAsync(() => fc.assert(fc.property(drawn.map(find), staysApart), { numRuns: 5000 }))
   },
 )

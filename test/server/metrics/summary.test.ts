@@ -1,7 +1,7 @@
 /** Summaries: their quantiles are those of the sorted values, nearly. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Summary } from '../../../src/server/metrics/summary.js'
 import { RecentQuantiles } from '../../../src/server/metrics/recent-quantiles.js'
 
@@ -11,10 +11,10 @@ const summaryOf = (values: readonly number[]): Summary => {
   return summary
 }
 
-test('a quantile is that of the sorted values, within 1.6 %', (t) => {
+test('a quantile is that of the sorted values, within 1.6 %', async (t) => {
   const values = fc.array(fc.oneof(fc.nat(200), fc.nat(100_000), fc.nat(2 ** 31 - 1)), { minLength: 1 })
   const shares = fc.constantFrom(0.5, 0.9, 0.95, 0.99, 0.999)
-  fc.assert(
+  await fc.assert(
     fc.property(values, shares, (given, share) => {
       const sorted = given.toSorted((a, b) => a - b)
       const exact = sorted[Math.ceil(share * sorted.length) - 1]!

@@ -1,7 +1,7 @@
 /** BROADCAST-45: a snapshot replaces all files, or none. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { installSnapshot } from '../../../src/server/storage/snapshot/install-snapshot.js'
 import type { Disk } from '../../../src/server/storage/disk.js'
 import type { Folders } from '../../../src/server/storage/folders.js'
@@ -50,7 +50,7 @@ inGate(test)(
   'BROADCAST-45: after a crash anywhere there are the old files or the snapshot, and nothing else',
   async (t) => {
     await fc.assert(
-      fc.asyncProperty(replaced, async ({ history, snapshots, zxid, folders }) => {
+      fc.property(replaced, async ({ history, snapshots, zxid, folders }) => {
         const before = diskWith(history, folders, snapshots)
         const old = found(copyOf(before), folders)
         const name = `snapshot.${zxid.toString(16)}`

@@ -2,7 +2,7 @@
 // runner: computes
 import { setImmediate } from 'node:timers/promises'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { wrapBlocking } from '../../../src/server/storage/background-disk.js'
@@ -15,7 +15,7 @@ const step = fc.constantFrom('append', 'turn', 'batch', 'batch', 'batch', 'fsync
 
 test('SERVICE-70: in any order of batches, rolls and fsyncs, a crash keeps what was reported', async (t) => {
   let merged = 0
-  const property = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 60 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), async (steps) => {
     const disk = diskWith({ zxids: [], files: [], zeros: 0, hasEmptyLog: false }, oneFolder, [0])
     const blocking = wrapBlocking(disk)
     let declines = false

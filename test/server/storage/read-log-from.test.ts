@@ -1,7 +1,7 @@
 /** BROADCAST-34: the log on disk extends the committed log. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
 import { choose } from '../../../src/core/broadcast/synchronize.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -54,9 +54,9 @@ const asked = storedHistory.chain((history) =>
 
 inGate(test)(
   'BROADCAST-34: any log is read across files and epochs, from the last transaction at or before a zxid up to another',
-  (t) => {
+  async (t) => {
     let many = 0
-    fc.assert(
+    await fc.assert(
       fc.property(asked, ({ history, snapshots, zxid, before, folders }) => {
         const disk = diskWith(history, folders, [0, ...snapshots])
         const content = contentOf(disk, folders.logs)
@@ -75,9 +75,9 @@ inGate(test)(
   },
 )
 
-inGate(test)('BROADCAST-34: with missing files, no transactions with a gap are returned', (t) => {
+inGate(test)('BROADCAST-34: with missing files, no transactions with a gap are returned', async (t) => {
   let holes = 0
-  fc.assert(
+  await fc.assert(
     fc.property(asked, ({ history, zxid, before, folders, without }) => {
       const disk = diskWith(history, folders, [0])
       const taken = new Set<Zxid>()

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { nodeCompression } from '../../../src/server/io/disk/node-compression.js'
 import {
   readSnappyStream,
@@ -71,8 +71,8 @@ test('a snapshot with unknown compression is reported in a warning', async (t) =
   t.true(readdirSync(version).some((name) => name.endsWith('.zst')))
 })
 
-test('a snappy stream restores its input, however it is split', (t) => {
-  fc.assert(
+test('a snappy stream restores its input, however it is split', async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 70_000 }), { maxLength: 4 }), (chunks) => {
       const stored = [
         snappyHeader,

@@ -1,6 +1,6 @@
 /** A snapshot's stream gives the same tree however it is split, and invalid ones are rejected. */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Acl, openAcl, OpCode, unknownAcl } from '../../../spec/vocabulary/index.js'
 import { readSnapshot } from '../../../src/server/storage/snapshot/read-snapshot.js'
 import { type SessionEntry, writeSnapshot } from '../../../src/server/storage/snapshot/snapshot-format.js'
@@ -114,7 +114,7 @@ test('BROADCAST-95: a tree that was sent is the same tree, with its sessions and
   t.is(into.tree.get('/a')?.acl, openAcl)
 })
 
-test('BROADCAST-95: however it is split, the tree is the same and the following bytes are returned', (t) => {
+test('BROADCAST-95: however it is split, the tree is the same and the following bytes are returned', async (t) => {
   const expected = contents(tree)
   // The long data hide the cuts that matter: most go where the fields are.
   const place = fc.oneof(
@@ -122,7 +122,7 @@ test('BROADCAST-95: however it is split, the tree is the same and the following 
     fc.nat(stream.length),
     fc.integer({ min: stream.length - 900, max: stream.length + 20 }),
   )
-  t.notThrows(() =>
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(fc.array(place, { maxLength: 30 }), (cuts) => {
         const into = intake()
@@ -266,8 +266,8 @@ for (const [what, bytes, offset, message] of refused)
     }
   })
 
-test('BROADCAST-95: invalid bytes are an error or incomplete, and never a tree', (t) => {
-  t.notThrows(() =>
+test('BROADCAST-95: invalid bytes are an error or incomplete, and never a tree', async (t) => {
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(fc.nat(899), fc.integer({ min: 1, max: 255 }), (at, change) => {
         const small = streamOf(new DataTree())

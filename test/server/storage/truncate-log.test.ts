@@ -1,7 +1,7 @@
 /** BROADCAST-41: the log is truncated after a zxid, also if the machine crashes meanwhile. */
 // runner: computes, large
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { keepAll, keepLater } from '../../../src/server/storage/log/keep-dropped.js'
 import { ManualClock } from '../../support/manual-clock.js'
 import { truncateLog } from '../../../src/server/storage/log/truncate-log.js'
@@ -27,10 +27,10 @@ import { runs } from '../../support/runs.js'
 
 const cutHistory = historyAndZxid(2)
 
-test('BROADCAST-41: exactly the transactions up to the zxid are left of any log', (t) => {
+test('BROADCAST-41: exactly the transactions up to the zxid are left of any log', async (t) => {
   let cut = 0
   let refused = 0
-  fc.assert(
+  await fc.assert(
     fc.property(cutHistory, ({ history, snapshots, zxid, folders }) => {
       const disk = diskWith(history, folders, snapshots)
       const before = [contentOf(disk, folders.snapshots), contentOf(disk, folders.logs)]
@@ -54,7 +54,7 @@ test('BROADCAST-41: exactly the transactions up to the zxid are left of any log'
 
 test('BROADCAST-41: a crash anywhere leaves a beginning of the log, which can be cut again', async (t) => {
   await fc.assert(
-    fc.asyncProperty(cutHistory, async ({ history, snapshots, zxid, folders }) => {
+    fc.property(cutHistory, async ({ history, snapshots, zxid, folders }) => {
       const newest = Math.max(0, ...snapshots)
       fc.pre(newest === 0 || history.zxids[newest - 1]! <= zxid)
       const left = history.zxids.filter((each) => each <= zxid)
@@ -82,7 +82,7 @@ test('BROADCAST-41: the log continues after the truncation in a new file, and a 
     isNewEpoch: fc.boolean(),
   })
   await fc.assert(
-    fc.asyncProperty(continued, async ({ cut: { history, zxid, folders }, count, isNewEpoch }) => {
+    fc.property(continued, async ({ cut: { history, zxid, folders }, count, isNewEpoch }) => {
       const disk = diskWith(history, folders, [0])
       truncateLog(disk, folders, zxid)
       const left = history.zxids.filter((each) => each <= zxid)
@@ -133,9 +133,9 @@ test('BROADCAST-35, BROADCAST-41: TRUNC to the beginning of an epoch leaves noth
 
 test('BROADCAST-41, BROADCAST-45: the copies of dropped transactions survive a loss of power', async (t) => {
   for (const keep of [keepLater, keepAll])
-    for (const { history, snapshots, folders } of fc.sample(
+    for (const { history, snapshots, folders } of await fc.sample(
       cutHistory.filter((each) => each.history.zxids.length > 0),
-      3,
+      { numRuns: 3 },
     )) {
       const disk = diskWith(history, folders, snapshots)
       const { kept } = (await keep({ disk, clock: new ManualClock(), folders }, 0n))!

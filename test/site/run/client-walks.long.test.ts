@@ -155,6 +155,6 @@ for (const [fullDiagram, observe] of Object.entries({
   identities: observeAccess,
   acl: observeAccess,
 }))
-  test(`${fullDiagram}: the service allows each step of a random walk, with the same result`, (t) => {
-    t.notThrows(() => checkWalks(fullDiagram, observe))
+  test(`${fullDiagram}: the service allows each step of a random walk, with the same result`, async (t) => {
+    await t.notThrowsAsync(checkWalks(fullDiagram, observe))
   })

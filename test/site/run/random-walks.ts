@@ -1,5 +1,5 @@
 /** Random walks of a running full diagram, from each of its situations. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { choicesAmong } from '../../../src/site/run/choices.js'
 import { type Move, movesFrom } from '../../../src/site/run/moves.js'
 import { beginRun, type Run, stateAfter, writeRun } from '../../../src/site/run/run-address.js'
@@ -9,11 +9,11 @@ import { runs } from '../../support/runs.js'
 const isLast = ({ after }: Move): boolean => after.snapshots.some(({ status }) => status === 'done')
 
 /** @param observe makes a walk's observer, which throws at a wrong move */
-export function checkWalks(
+export async function checkWalks(
   fullDiagram: string,
   observe: (run: Run) => (move: Move) => void,
   maxLength = 12,
-): void {
+): Promise<void> {
   const runnableDiagram = runnables.get(fullDiagram)!
   const starts = Object.keys(runnableDiagram.situations).map((situation) => beginRun(fullDiagram, situation))
   const picks = fc.array(fc.nat(9999), { minLength: 1, maxLength, size: 'max' })
@@ -37,5 +37,8 @@ export function checkWalks(
       }
     }
   }
-  fc.assert(fc.property(fc.nat(starts.length - 1), picks, walk), { numRuns: runs(500), unbiased: true })
+  await fc.assert(fc.property(fc.nat(starts.length - 1), picks, walk), {
+    numRuns: runs(500),
+    plugins: [fc.unbiased()],
+  })
 }

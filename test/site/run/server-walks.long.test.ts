@@ -33,8 +33,8 @@ function observeElection() {
   }
 }
 
-test('election: in a random walk, the rounds and votes of the other servers never go back', (t) => {
-  t.notThrows(() => checkWalks('election', observeElection))
+test('election: in a random walk, the rounds and votes of the other servers never go back', async (t) => {
+  await t.notThrowsAsync(checkWalks('election', observeElection))
 })
 
 const leaderIn = ({ snapshots }: RunState) => snapshots[0]!.context as LeaderContext
@@ -58,6 +58,6 @@ function checkCommit(move: Move): void {
   }
 }
 
-test('leader-and-follower: a random walk reports each commit, and only of a write on a quorum’s disks', (t) => {
-  t.notThrows(() => checkWalks('leader-and-follower', () => checkCommit, 50))
+test('leader-and-follower: a random walk reports each commit, and only of a write on a quorum’s disks', async (t) => {
+  await t.notThrowsAsync(checkWalks('leader-and-follower', () => checkCommit, 50))
 })

@@ -112,6 +112,6 @@ function observeWatches(fullDiagram: string) {
 }
 
 for (const fullDiagram of ['watchLife', 'watches', 'watcher'])
-  test(`${fullDiagram}: the service allows each step of a random walk, with the same notifications`, (t) => {
-    t.notThrows(() => checkWalks(fullDiagram, () => observeWatches(fullDiagram)))
+  test(`${fullDiagram}: the service allows each step of a random walk, with the same notifications`, async (t) => {
+    await t.notThrowsAsync(checkWalks(fullDiagram, () => observeWatches(fullDiagram)))
   })

@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import { type ElectionState, stepElection, stopped } from '../../../spec/election/step-election.js'
@@ -47,37 +47,40 @@ const event: fc.Arbitrary<ElectionEvent> = fc.oneof(
   { arbitrary: fc.constant({ type: 'CRASH' as const }), weight: 1 },
 )
 
-inGate(test)('ELECTION-23 to ELECTION-62: the compiled step takes every event as the machine does', (t) => {
-  const compiled = compiledElection(electionMachine)
-  const taken = new Set<string>()
-  const walk = fc.tuple(
-    fc.constantFrom(...ensembles),
-    fc.integer({ min: 1, max: 4 }),
-    history,
-    fc.array(event, { minLength: 5, maxLength: 40 }),
-  )
-  const compared = fc.property(walk, ([ensemble, sid, first, events]) => {
-    let state: ElectionState = stopped(serverOf(sid, ensemble))
-    for (const each of [{ type: 'START' as const, history: first }, ...events]) {
-      const before = structuredClone(state)
-      const own = stepElection(state, each)
-      assert.deepEqual(compiled(state, each), own)
-      assert.deepEqual(state, before)
-      if (own === null) continue
-      for (const rule of own.rules) taken.add(rule)
-      state = { value: own.value, context: own.context }
-    }
-  })
-  fc.assert(compared, { numRuns: 300 })
-  // Walks by chance may miss what is rare: these are always the same, and take every rule.
-  taken.clear()
-  fc.assert(compared, { numRuns: 300, seed: 1 })
-  const rules = [23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
-  t.deepEqual(
-    [...taken].sort(),
-    rules.map((number) => `ELECTION-${number}`),
-  )
-})
+inGate(test)(
+  'ELECTION-23 to ELECTION-62: the compiled step takes every event as the machine does',
+  async (t) => {
+    const compiled = compiledElection(electionMachine)
+    const taken = new Set<string>()
+    const walk = fc.tuple(
+      fc.constantFrom(...ensembles),
+      fc.integer({ min: 1, max: 4 }),
+      history,
+      fc.array(event, { minLength: 5, maxLength: 40 }),
+    )
+    const compared = fc.property(walk, ([ensemble, sid, first, events]) => {
+      let state: ElectionState = stopped(serverOf(sid, ensemble))
+      for (const each of [{ type: 'START' as const, history: first }, ...events]) {
+        const before = structuredClone(state)
+        const own = stepElection(state, each)
+        assert.deepEqual(compiled(state, each), own)
+        assert.deepEqual(state, before)
+        if (own === null) continue
+        for (const rule of own.rules) taken.add(rule)
+        state = { value: own.value, context: own.context }
+      }
+    })
+    await fc.assert(compared, { numRuns: 300 })
+    // Walks by chance may miss what is rare: these are always the same, and take every rule.
+    taken.clear()
+    await fc.assert(compared, { numRuns: 300, seed: 1 })
+    const rules = [23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
+    t.deepEqual(
+      [...taken].sort(),
+      rules.map((number) => `ELECTION-${number}`),
+    )
+  },
+)
 
 test('a state is plain data: it survives being written down', (t) => {
   const server = serverOf(4, ensembles[0]!)

@@ -1,7 +1,7 @@
 /** Votes: their order, and those that a round begins with. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { hierarchical, majority, weighted } from '../../../spec/quorum/quorum.js'
 import type { Vote } from '../../../spec/election/election-types.js'
 import {
@@ -20,13 +20,13 @@ const vote = (leader: number, zxid: number, peerEpoch = 0): Vote => ({ leader, z
 
 const votes = fc.record({ leader: fc.integer({ min: 1, max: 3 }), zxid: fc.nat(3), peerEpoch: fc.nat(2) })
 
-test('ELECTION-13: votes are ordered by peer epoch, then zxid, then sid', (t) => {
+test('ELECTION-13: votes are ordered by peer epoch, then zxid, then sid', async (t) => {
   const server = serverOf(1, three)
   t.true(isBetter(server, vote(1, 0, 2), vote(3, zxidOf(1, 9), 1)))
   t.true(isBetter(server, vote(1, zxidOf(1, 2), 1), vote(3, zxidOf(1, 1), 1)))
   t.true(isBetter(server, vote(3, 5), vote(2, 5)))
   t.false(isBetter(server, vote(2, 5), vote(2, 5)))
-  fc.assert(
+  await fc.assert(
     fc.property(votes, votes, votes, (a, b, c) => {
       t.is(compareVotes(a, b) > 0, compareVotes(b, a) < 0)
       t.is(compareVotes(a, b) === 0, isSameVote(a, b))

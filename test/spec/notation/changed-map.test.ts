@@ -1,14 +1,14 @@
 /** Maps made of one another are what plain copies would be, whichever version is read, and in whatever order. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { changedMap } from '../../../spec/notation/changed-map.js'
 
 const change = fc.tuple(fc.nat(40), fc.option(fc.nat(9), { nil: undefined }))
 const step = fc.record({ from: fc.nat(), changes: fc.array(change, { maxLength: 3 }), read: fc.nat() })
 
-test('each version stays what it was', (t) => {
-  fc.assert(
+test('each version stays what it was', async (t) => {
+  await fc.assert(
     fc.property(fc.nat(60), fc.array(step, { maxLength: 30 }), (size, steps) => {
       const first = new Map(Array.from({ length: size }, (_, key) => [key, key % 10]))
       const versions: { map: ReadonlyMap<number, number>; plain: ReadonlyMap<number, number> }[] = [

@@ -1,7 +1,8 @@
 /** Sessions: the rules, and the invariants with what breaks them, on random walks. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { runProperty } from '../../../src/conform/suite/run-property.js'
 import { transition } from 'xstate'
 import { getShortestPaths } from 'xstate/graph'
 import {
@@ -197,9 +198,9 @@ function brokenBy(by: Model, walk: readonly Step[]): string | undefined {
   return undefined
 }
 
-function firstBroken(by: Model): string | undefined {
+async function firstBroken(by: Model): Promise<string | undefined> {
   let broken: string | undefined
-  fc.check(
+  await runProperty(
     fc.property(fc.array(step, { maxLength: 30 }), (walk) => {
       const rule = brokenBy(by, walk)
       broken = rule ?? broken
@@ -210,8 +211,8 @@ function firstBroken(by: Model): string | undefined {
   return broken
 }
 
-test('SESSION-80: the invariants hold on every walk', (t) => {
-  t.is(firstBroken(model), undefined)
+test('SESSION-80: the invariants hold on every walk', async (t) => {
+  t.is(await firstBroken(model), undefined)
 })
 
 /** A model with one mistake, and the rule that it breaks. */
@@ -278,7 +279,7 @@ const mistakes: { name: string; rule: string; by: Partial<Model> }[] = [
 ]
 
 for (const { name, rule, by } of mistakes) {
-  test(`${rule}: its invariant fails when ${name}`, (t) => {
-    t.is(firstBroken({ ...model, ...by }), rule)
+  test(`${rule}: its invariant fails when ${name}`, async (t) => {
+    t.is(await firstBroken({ ...model, ...by }), rule)
   })
 }

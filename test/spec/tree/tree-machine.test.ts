@@ -2,7 +2,7 @@
 // runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { initialTransition, transition } from 'xstate'
 import { treeInvariants, treeStepInvariants } from '../../../spec/tree/tree-invariants.js'
 import { treeMachine } from '../../../spec/tree/tree-machine.js'
@@ -60,8 +60,8 @@ function run(
   return tree
 }
 
-inGate(test)('TREE-14, TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t) => {
-  fc.assert(
+inGate(test)('TREE-14, TREE-30 to TREE-88: machine and model decide alike, by the same rule', async (t) => {
+  await fc.assert(
     fc.property(walk, (steps) => {
       run(steps, (before, { err, rule }, at, who, asked) =>
         assert.deepEqual(decide(before, asked, who, at, steps[0]), { err, rule }),
@@ -72,9 +72,9 @@ inGate(test)('TREE-14, TREE-30 to TREE-88: machine and model decide alike, by th
   t.pass()
 })
 
-inGate(test)('every check refuses something, and every request is granted once', (t) => {
+inGate(test)('every check refuses something, and every request is granted once', async (t) => {
   const reached = new Set<string>()
-  for (const steps of fc.sample(walk, { seed: 7, numRuns: 1500 })) {
+  for (const steps of await fc.sample(walk, { seed: 7, numRuns: 1500 })) {
     run(steps, (_, { err, rule }) => reached.add(`${rule} ${err === 0 ? 'granted' : 'refused'}`))
   }
   const ends = allTransitions(chartOf(treeMachine)).filter(
@@ -88,8 +88,8 @@ inGate(test)('every check refuses something, and every request is granted once',
   t.true(all.size > 40)
 })
 
-test('the invariants hold after every request, and after a session has ended', (t) => {
-  fc.assert(
+test('the invariants hold after every request, and after a session has ended', async (t) => {
+  await fc.assert(
     fc.property(walk, ([rules, requests]) => {
       const tree = run([rules, requests], (before, after, at) => {
         for (const { rule, name, broken } of treeInvariants)

@@ -1,5 +1,5 @@
 /** Random walks over watches: what can happen to them, on a small tree of paths and a few connections. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Change } from '../../../spec/tree/tree-types.js'
 import {
   addWatch,

@@ -1,7 +1,8 @@
 /** The rules of watches, one by one, and the invariants: that they hold on every walk, and that each can fail. */
 // runner: computes
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { runProperty } from '../../../src/conform/suite/run-property.js'
 import type { Change } from '../../../spec/tree/tree-types.js'
 import { ErrorCode, EventType } from '../../../spec/vocabulary/index.js'
 import { firingInvariants, watcherInvariants } from '../../../spec/watcher/watcher-invariants.js'
@@ -195,9 +196,9 @@ test('WATCHER-64: persistent watches come back, and what they missed is not told
 })
 
 /** Walks at random, and gives the rule of the first invariant that does not hold on the shortest walk found. */
-function firstBroken(model: Model): string | undefined {
+async function firstBroken(model: Model): Promise<string | undefined> {
   let broken: string | undefined
-  fc.check(
+  await runProperty(
     fc.property(fc.array(happening, { maxLength: 30 }), (walk) => {
       const rule = brokenBy(model, walk)
       broken = rule ?? broken
@@ -229,8 +230,8 @@ function brokenBy(model: Model, walk: readonly WalkEvent[]): string | undefined 
   return undefined
 }
 
-test('WATCHER-82: the invariants hold on every walk', (t) => {
-  t.is(firstBroken({ fire, forget }), undefined)
+test('WATCHER-82: the invariants hold on every walk', async (t) => {
+  t.is(await firstBroken({ fire, forget }), undefined)
 })
 
 /** A model with one mistake, and the rule that it breaks. */
@@ -300,7 +301,7 @@ const mistakes: { name: string; rule: string; model: Model }[] = [
 ]
 
 for (const { name, rule, model } of mistakes) {
-  test(`${rule}: its invariant fails when ${name}`, (t) => {
-    t.is(firstBroken(model), rule)
+  test(`${rule}: its invariant fails when ${name}`, async (t) => {
+    t.is(await firstBroken(model), rule)
   })
 }

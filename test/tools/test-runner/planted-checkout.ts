@@ -30,11 +30,11 @@ const copied = [
 
 export const imports = `import * as fs from 'node:fs'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { atNight, ifInstalled, inGate, rotate } from './support/skips.js'
 `
 export const planted = 'test/planted.test.ts'
-export const ava = 'node_modules/ava/entrypoints/cli.mjs'
+export const ava = 'node_modules/ava/entrypoints/cli.js'
 export const env = {
   ...process.env,
   NIGHT: undefined,

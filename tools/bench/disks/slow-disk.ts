@@ -18,7 +18,7 @@ export class SlowDisk {
 
   /** Compiles the library into a folder. The disk has no delay at first. */
   constructor(folder: string) {
-    if (!canSlowDisks()) throw new Error('slow disks need Linux and gcc: run .ci/install debian')
+    if (!canSlowDisks()) throw new Error('slow disks need Linux and gcc')
     const library = join(folder, 'slow-sync.so')
     const compiled = spawnSync('gcc', ['-O2', '-shared', '-fPIC', '-o', library, source, '-ldl'], {
       encoding: 'utf8',

@@ -45,7 +45,7 @@ export class AbusiveConnection {
   ) {
     this.socket = connect({ port, host: '127.0.0.1', noDelay: true })
     const pings = setInterval(() => this.isGreeted && this.send({ op: 'ping' }, Xid.ping), 1000)
-    this.socket.on('data', (bytes) => this.receive(bytes))
+    this.socket.on('data', (bytes: Buffer) => this.receive(bytes))
     this.socket.on('error', () => {})
     this.socket.on('close', () => {
       clearInterval(pings)

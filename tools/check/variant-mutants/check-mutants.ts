@@ -26,7 +26,7 @@ if (mutants.length === 0) throw new Error(`no mutant has "${values.only}" in its
 
 const folder = mkdtempSync(join(tmpdir(), 'zoospec-mutants-'))
 process.on('exit', () => rmSync(folder, { recursive: true }))
-const runner = new MutantTrials(folder, seed)
+const runner = await MutantTrials.create(folder, seed)
 const trials: Trial[] = []
 for (const mutant of mutants) {
   const trial = await runner.run(mutant)

@@ -1,5 +1,5 @@
 /** Random programs of three clients, and what they receive from the spec's service or a variant's. No model of the checker takes part. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { digestOf } from '../../../spec/acl/acl-model.js'
 import type { ServiceEvent, ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Service } from '../../../spec/service/service-state.js'
@@ -62,9 +62,9 @@ const line = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('wait 3000', 'wait 7000', 'wait 50000', 'reap') },
 )
 
-export function generatePrograms(count: number, seed: number): readonly Program[] {
+export function generatePrograms(count: number, seed: number): Promise<readonly Program[]> {
   const lines = fc.array(line, { minLength: 50, maxLength: 50 })
-  return fc.sample(fc.record({ settings, lines }), { seed, numRuns: count, unbiased: true })
+  return fc.sample(fc.noBias(fc.record({ settings, lines })), { seed, numRuns: count })
 }
 
 /** The outputs of each line. */

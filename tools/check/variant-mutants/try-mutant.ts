@@ -53,15 +53,17 @@ export function mutantVariant(id: string, replaced: string): Variant {
 const programs = 300
 
 export class MutantTrials {
-  private readonly expected: ReadonlyMap<Program, ReturnType<typeof runProgram>>
-
-  /** @param folder gets the variants' files */
-  constructor(
+  private constructor(
     private readonly folder: string,
     private readonly seed: number,
-  ) {
+    private readonly expected: ReadonlyMap<Program, ReturnType<typeof runProgram>>,
+  ) {}
+
+  /** @param folder gets the variants' files */
+  static async create(folder: string, seed: number): Promise<MutantTrials> {
     const spec = steady(serviceMachine)
-    this.expected = new Map(generatePrograms(programs, seed).map((each) => [each, runProgram(spec, each)]))
+    const generated = await generatePrograms(programs, seed)
+    return new MutantTrials(folder, seed, new Map(generated.map((each) => [each, runProgram(spec, each)])))
   }
 
   /** Null if no program notices the mutant. Then no verdict is provably false, and a check that holds takes long. */

@@ -94,27 +94,25 @@ function znodesOf({ clients, znodes: [now = [], ...earlier] }: RecipeWorld): rea
   const isSame = (one: Znode) => (other: Znode) => one.created === other.created && one.path === other.path
   const all = [...now]
   for (const znode of earlier.flat()) if (!all.some(isSame(znode))) all.push(znode)
-  return (
-    all
-      .map((znode) => {
-        const isGone = !now.includes(znode)
-        const dataIn = (znodes: Znodes): string | null => {
-          const found = znodes.find(isSame(znode))
-          return found === undefined ? null : shownData(found)
-        }
-        const older = [...new Set(earlier.map(dataIn))]
-          .filter((data) => data !== dataIn(now))
-          .map((data): OlderView => {
-            const isSeenBy = ({ isOver, lag }: RecipeClient<unknown>): boolean =>
-              !isOver && earlier.slice(0, lag).some((each) => dataIn(each) === data)
-            return { data, clients: clients.flatMap((client, at) => (isSeenBy(client) ? [nameOf(at)] : [])) }
-          })
-          .filter((view) => view.clients.length > 0)
-        return { path: pathOf(znode), data: shownData(znode), owner: ownerOf(znode), isGone, older }
-      })
-      // Drop deleted znodes that no client can read any more.
-      .filter(({ isGone, older }) => !isGone || older.length > 0)
-  )
+  return all
+    .map((znode) => {
+      const isGone = !now.includes(znode)
+      const dataIn = (znodes: Znodes): string | null => {
+        const found = znodes.find(isSame(znode))
+        return found === undefined ? null : shownData(found)
+      }
+      const older = [...new Set(earlier.map(dataIn))]
+        .filter((data) => data !== dataIn(now))
+        .map((data): OlderView => {
+          const isSeenBy = ({ isOver, lag }: RecipeClient<unknown>): boolean =>
+            !isOver && earlier.slice(0, lag).some((each) => dataIn(each) === data)
+          return { data, clients: clients.flatMap((client, at) => (isSeenBy(client) ? [nameOf(at)] : [])) }
+        })
+        .filter((view) => view.clients.length > 0)
+      return { path: pathOf(znode), data: shownData(znode), owner: ownerOf(znode), isGone, older }
+    })
+    // Drop deleted znodes that no client can read any more.
+    .filter(({ isGone, older }) => !isGone || older.length > 0)
 }
 
 function changeText(change: Change): string {

@@ -11,7 +11,6 @@ import {
   type Reply,
   type Request,
 } from '../../../../spec/vocabulary/index.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, type Call, isUnsupported, type RequestCall, type AdapterOutput } from '../calls.js'
 import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
 import type { Change } from './changes.js'
@@ -92,7 +91,7 @@ export class History {
 
   constructor(readonly recording: Recording) {
     this.readFrames()
-    const byKey = groupBy(this.exchanges, ({ request }) => keyOf(request))
+    const byKey = Map.groupBy(this.exchanges, ({ request }) => keyOf(request))
     const answers = new Map(
       recording.told
         .flatMap((each) => (each.type === 'answer' ? [[each.id, each] as const] : []))

@@ -9,7 +9,6 @@
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
@@ -20,7 +19,7 @@ import { differingKeys, masked } from '../../suite/oracle/failure-code.js'
 /** Each write on the wire is that of one call. */
 export const validateWrites: Check = (history) => {
   const calls = history.calls.filter(({ needed }) => isWrite(needed))
-  const byKey = groupBy(calls, ({ needed }) => keyOf(needed))
+  const byKey = Map.groupBy(calls, ({ needed }) => keyOf(needed))
   const sent = new Set<CallRecord>()
   for (const { request, at, conversation } of history.exchanges) {
     // A server takes no request behind a handshake that it doesn't accept (WIRE-24).

@@ -8,7 +8,6 @@
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { clipped } from '../transcript.js'
 import { eventFor } from './changes.js'
 import { finding } from './finding.js'
@@ -43,7 +42,7 @@ export class EventOracle {
 
   /** The first spurious event: one that a bipartite matching of events to claims leaves unmatched. */
   findUnfounded(): Deviation | undefined {
-    const claims = groupBy(
+    const claims = Map.groupBy(
       this.watches.all.flatMap((watch) => this.claimsOf(watch)),
       ({ path }) => path,
     )

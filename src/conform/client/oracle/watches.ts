@@ -7,7 +7,6 @@
 import { toServer } from '../../../../spec/client/chroot-model.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { isForCall } from './call-meaning.js'
 import { type Change, type ChangeKind, reportedBy } from './changes.js'
 import { type Conversation, endsSession, type History, isWelcomed, type AnsweredExchange } from './history.js'
@@ -71,7 +70,7 @@ export class Watches {
       if (each.type !== 'event' || kind === undefined) return []
       return [{ kind, path: toServer(chroot, each.path), shownPath: each.path, at: each.at, date: each.date }]
     })
-    this.eventsByPath = groupBy(this.events, ({ path }) => path)
+    this.eventsByPath = Map.groupBy(this.events, ({ path }) => path)
     this.last = history.conversations.findLast(isWelcomed)
     this.all = this.findWatches()
   }
@@ -140,7 +139,7 @@ export class Watches {
     })
     if (set.length === 0) return []
     const all = recording.readChanges()
-    const byPath = groupBy(all, ({ path }) => path)
+    const byPath = Map.groupBy(all, ({ path }) => path)
     const removals = calls.filter(({ call, replies }) => call.op === 'removeWatches' && replies.length > 0)
     // CLIENT-85: when the client ended the session by its own timeout, which no handshake shows; 0 if it never did.
     const givenUpAt = this.history.isTimedOutByFault ? this.history.timedOutAt : 0

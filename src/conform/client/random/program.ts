@@ -1,5 +1,5 @@
 /** The fast-check generators of `run-programs.ts`: random sequences of API calls, writes by another client, and injected faults. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** The application creates `/b` as an ephemeral znode. */
 const paths = ['/a', '/a/c', '/b'] as const

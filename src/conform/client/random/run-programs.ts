@@ -1,8 +1,9 @@
 /** Property-based testing for `zoospec conform client`: runs random programs until the time is up or one fails, which fast-check shrinks. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { numbered } from '../../../base/text/format-numbers.js'
 import type { RandomOptions } from '../../suite/random-programs.js'
 import { choicesOf, type Result } from '../../suite/result.js'
+import { runProperty } from '../../suite/run-property.js'
 import { waiverOf } from '../../suite/verdict.js'
 import type { ClientCase } from '../client-case.js'
 import { runClientCase } from '../run-client-case.js'
@@ -14,14 +15,14 @@ import { unsuitable } from '../../suite/skip.js'
 const file = 'src/conform/client/random/program.ts'
 
 /** The programs of every run. Their seed is fixed, so that runs can be compared. */
-export const defaultPrograms: readonly ClientCase[] = fc
-  .sample(programs(25), { seed: 1, numRuns: 6 })
-  .map((steps, at) => ({
-    name: `random program ${at + 1}`,
-    rules: [],
-    file,
-    run: (stage) => runProgram(stage, steps),
-  }))
+export const defaultPrograms: readonly ClientCase[] = (
+  await fc.sample(programs(25), { seed: 1, numRuns: 6 })
+).map((steps, at) => ({
+  name: `random program ${at + 1}`,
+  rules: [],
+  file,
+  run: (stage) => runProgram(stage, steps),
+}))
 
 /** Time limit for shrinking, in milliseconds: a client that hangs takes the whole reply timeout in each attempt. */
 const shrinkLimitMs = 120_000
@@ -41,7 +42,7 @@ export async function runClientPrograms(
   let end = began + milliseconds
   let failure: { readonly seed: number; readonly result: Result } | undefined
   const run = async (own: number): Promise<void> => {
-    const property = fc.asyncProperty(programs(), async (steps) => {
+    const property = fc.property(programs(), async (steps) => {
       // The first worker that fails shrinks its program, and the others stop. `PreconditionFailure(true)` interrupts fast-check.
       const isOver = () => failure !== undefined && failure.seed !== own
       if (isOver() || performance.now() > end) throw new fc.PreconditionFailure(true)
@@ -56,7 +57,7 @@ export async function runClientPrograms(
       failure = { seed: own, result }
       return false
     })
-    const { errorInstance } = await fc.check(property, { seed: own, numRuns: 1_000_000_000 })
+    const { errorInstance } = await runProperty(property, { seed: own, numRuns: 1_000_000_000 })
     if (failure === undefined && errorInstance instanceof Error) throw errorInstance
   }
   await Promise.all(Array.from({ length: options.atOnce }, (_, at) => run(seed + at)))

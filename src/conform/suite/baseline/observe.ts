@@ -1,5 +1,4 @@
 /** Reduces a run to the entries of a baseline. Comparing and updating both start from these, so a run always passes the baseline it writes. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import type { Case } from '../case.js'
 import { hidesEssential } from '../essential-run.js'
 import { isCrash } from '../oracle/deviation.js'
@@ -80,7 +79,7 @@ export function observe(run: ObservedRun): ReadonlyMap<string, Entry> {
   const all = suites.flatMap((suite) => observeSuite(suite, run))
   const worst = (own: readonly Entry[]) =>
     own.reduce((a, b) => (bySeverity.indexOf(b.value) > bySeverity.indexOf(a.value) ? b : a))
-  return new Map([...groupBy(all, keyOf)].map(([key, own]) => [key, worst(own)]))
+  return new Map([...Map.groupBy(all, keyOf)].map(([key, own]) => [key, worst(own)]))
 }
 
 function observeSuite(suite: Suite, { results, waivers, behaviours, without = [] }: ObservedRun): Entry[] {

@@ -1,5 +1,5 @@
 /** Generates random requests of any operation from the kinds of its arguments. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type ArgumentKind,
   argumentsOf,

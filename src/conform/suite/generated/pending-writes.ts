@@ -1,5 +1,5 @@
 /** Generates random conformance cases of pipelined writes. A server must validate each write against the uncommitted ones (SERVICE-22). */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { setUp, type Subtree, surveyOf, writeIn } from './writes.js'
 
 /** The lines of one burst of writes by two clients. The session of `ending` ends among them, with its ephemerals. */

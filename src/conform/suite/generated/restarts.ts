@@ -1,5 +1,5 @@
 /** Generates random durability tests for `generated-cases.ts`: they build state of every kind, restart all servers, write, and restart (SERVICE-70). */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { pathsIn, setUp, type Subtree, surveyOf, writeIn } from './writes.js'
 
 /** The lines of a restart, by what the servers start from. */

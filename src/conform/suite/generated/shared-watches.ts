@@ -1,5 +1,5 @@
 /** Generates programs in which three clients watch, change and leave one small tree. They use only requests of the class Essential. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const one = (...texts: readonly string[]) => fc.constantFrom(...texts)
 const words = (...parts: readonly fc.Arbitrary<string>[]) => fc.tuple(...parts).map((all) => all.join(''))

@@ -1,5 +1,5 @@
 /** The fast-check generators of writes for `pending-writes.ts` and `restarts.ts`. They use few paths, so most writes depend on earlier ones. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { quotas } from '../case-paths.js'
 
 /** Small data stays below the quota and large data exceeds it, however old the counts are that a server uses (TREE-92). */

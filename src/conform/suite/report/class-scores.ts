@@ -1,5 +1,4 @@
 /** The verdict of each conformance class. A class is conformant only if all its cases were judged. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { classOfCase } from '../case-class.js'
 import { serverActionsOf, serversOf } from '../case.js'
@@ -26,7 +25,7 @@ const descriptions: Readonly<Record<ConformanceClass, string>> = {
 export function scoreClasses(report: Report): readonly ClassScore[] {
   if (report.classes !== undefined) return report.classes
   const { results } = report
-  const cases = groupBy(results, (each) => classOfCase(each.case, each.suite))
+  const cases = Map.groupBy(results, (each) => classOfCase(each.case, each.suite))
   const violated = results.flatMap(failuresOf).map(classOf)
   const names = new Set([...(cases.has('Client') ? [] : ofServers), ...cases.keys(), ...violated])
   const scores: ClassScore[] = []

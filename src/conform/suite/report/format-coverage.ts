@@ -1,5 +1,4 @@
 /** The lines of the terminal report that say what a run has not tested. Most are shown only with `--details`. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import { lackedFeatures } from '../result.js'
@@ -32,9 +31,9 @@ export function formatSkips(report: Report): readonly string[] {
   const statuses = findStatuses(report)
   const all = report.results.filter((_, at) => statuses[at] === 'skipped')
   const ofFeatures = notOffered([...new Set(all.flatMap(lackedFeatures))]).text
-  const groups = [...groupBy(all, ({ skip, why }) => (skip!.kind === 'missing' ? ofFeatures : why!))].sort(
-    ([, a], [, b]) => b.length - a.length,
-  )
+  const groups = [
+    ...Map.groupBy(all, ({ skip, why }) => (skip!.kind === 'missing' ? ofFeatures : why!)),
+  ].sort(([, a], [, b]) => b.length - a.length)
   const rest = groups.length > maxSkipLines ? groups.splice(maxSkipLines - 1) : []
   if (rest.length > 0)
     groups.push([`${rest.length} other reasons (--json has all)`, rest.flatMap(([, own]) => own)])

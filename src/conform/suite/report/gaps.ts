@@ -1,5 +1,4 @@
 /** Explains for `class-scores.ts` why cases of a class were not judged (its "gaps"), and which flags would run them. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { serverActionsOf, serversOf } from '../case.js'
 import { lackedFeatures, type Result } from '../result.js'
@@ -20,7 +19,7 @@ export function findGaps(unjudged: readonly Result[], { args = [], without = [] 
     const what = features.filter((name) => without.includes(name) === isDeclared).join(', ')
     return isDeclared ? { what, remedy: 'omit --without' } : { what: `${what}, which the server lacks` }
   })
-  return [...groupBy(gaps, formatGap).values()]
+  return [...Map.groupBy(gaps, formatGap).values()]
     .map((own) => ({ ...own[0]!, cases: own.length }))
     .sort((a, b) => b.cases - a.cases)
 }
@@ -49,7 +48,7 @@ function explain({ case: of, skip, suite }: Result, args: readonly string[]): Ga
 
 /** One line for the gaps of each remedy. */
 export const formatGaps = (gaps: readonly Gap[]): readonly string[] =>
-  [...groupBy(gaps, ({ what, remedy }) => remedy ?? what).values()].map((own) =>
+  [...Map.groupBy(gaps, ({ what, remedy }) => remedy ?? what).values()].map((own) =>
     formatGap({
       ...own[0]!,
       what: own.map(({ what }) => what).join(', '),

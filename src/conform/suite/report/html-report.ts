@@ -9,7 +9,6 @@ import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import type { Cause } from '../causes.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
 import { type Result, withoutRules } from '../result.js'
@@ -282,7 +281,7 @@ function formatCases(report: Report, problems: readonly Problem[]): readonly str
     const color = failsRun(result, waivers) ? ' class="bad"' : outcome === 'passed' ? ' class="good"' : ''
     return `<tr><td${color}>${word}</td><td>${text(why === undefined ? of.name : `${of.name} (${why})`)}</td></tr>`
   }
-  return [...groupBy(results, (each) => each.case.file)].flatMap(([file, own]) => {
+  return [...Map.groupBy(results, (each) => each.case.file)].flatMap(([file, own]) => {
     const others = own.filter(({ outcome }) => outcome !== 'passed')
     const listed = own.length > maxListed ? others.slice(0, maxListed) : own
     return fold(`${file}: ${own.length - others.length} of ${own.length} passed`, [

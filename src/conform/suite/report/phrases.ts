@@ -1,6 +1,5 @@
 /** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
 import { amount, numbered } from '../../../base/text/format-numbers.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { isCrash } from '../oracle/deviation.js'
 import { findingsOf, lackedFeatures } from '../result.js'
 import { scoreClasses } from './class-scores.js'
@@ -76,7 +75,7 @@ export function formatReason(report: Report, problems: readonly Problem[]): stri
   if (problems.length > 0 && report.fixed !== undefined) return undefined
   if (problems.length > 0) return `no new failures; ${countFailures(problems).join(', ')}`
   if (results.some(({ outcome }) => outcome !== 'skipped')) return undefined
-  const [max] = [...groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
+  const [max] = [...Map.groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
   return `no case was played${max ? `. ${max.length} of ${results.length}: ${max[0]!.why ?? ''}` : ''}`
 }
 
@@ -89,7 +88,7 @@ export const standingNames: Readonly<Record<Standing, string>> = {
 
 /** The failed cases by standing: `2 failed`, `45 waived`. */
 export const countFailures = (problems: readonly Problem[]): readonly string[] =>
-  [...groupBy(problems, ({ standing }) => standing)].map(
+  [...Map.groupBy(problems, ({ standing }) => standing)].map(
     ([standing, own]) => `${countCases(own.flatMap(({ results }) => results))} ${standingNames[standing]}`,
   )
 

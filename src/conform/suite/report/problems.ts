@@ -1,7 +1,6 @@
 /** Merges the failure groups of `causes.ts` into a report's "problems", if they are the same wrong answer: alone, in a multi, or in several replies. */
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { type Cause, causesOf } from '../causes.js'
-import { groupBy } from '../../../base/collections/group-by.js'
 import { classOf } from '../oracle/clauses.js'
 import { type Deviation, errorsOf, statFieldOf } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
@@ -28,10 +27,10 @@ export interface Problem {
 
 /** By standing, by harm, and then by the number of affected cases. */
 export function findProblems(results: readonly Result[], waivers: Waivers): readonly Problem[] {
-  const byStanding = groupBy(causesOf(results, waivers), (cause) => standingOf(cause, waivers))
+  const byStanding = Map.groupBy(causesOf(results, waivers), (cause) => standingOf(cause, waivers))
   return standings.flatMap((standing) =>
-    [...groupBy(byStanding.get(standing) ?? [], ({ waived }) => waived).values()]
-      .flatMap((causes) => [...groupBy(causes, (each) => identify(each, causes)).values()])
+    [...Map.groupBy(byStanding.get(standing) ?? [], ({ waived }) => waived).values()]
+      .flatMap((causes) => [...Map.groupBy(causes, (each) => identify(each, causes)).values()])
       .map((causes) => buildProblem(standing, causes))
       .sort((a, b) => byHarm(a.main.example, b.main.example) || b.cost - a.cost),
   )

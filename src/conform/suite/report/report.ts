@@ -1,5 +1,4 @@
 /** The data of a conformance report, from which all formats are written (terminal, JSON, JUnit, TAP, HTML), and its exit code. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import type { BehavioursBySuite, Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
@@ -99,5 +98,5 @@ export const isThroughClients = ({ results }: Report): boolean =>
 /** Results that are worse than the baseline without a deviation, by what has changed: a skipped case, another choice or behaviour. */
 export function otherChanges(results: readonly Result[]): ReadonlyMap<string, readonly Result[]> {
   const changed = results.filter((each) => isWorse(each) && each.deviation === undefined)
-  return groupBy(changed, ({ baseline }) => baseline!.text)
+  return Map.groupBy(changed, ({ baseline }) => baseline!.text)
 }

@@ -1,5 +1,4 @@
 /** The summary of a conformance report: a verdict for each conformance class, counts by subsystem, and a line for each problem. */
-import { groupBy } from '../../../base/collections/group-by.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import { levelOf } from '../oracle/clauses.js'
@@ -22,7 +21,7 @@ export interface Row {
 
 /** The statuses of the cases, by subsystem in alphabetical order. A case counts for the subsystem of its first rule. */
 export function groupBySubsystem(report: Report): ReadonlyMap<string, readonly Status[]> {
-  const groups = groupBy([...findStatuses(report).entries()], ([at]) => {
+  const groups = Map.groupBy([...findStatuses(report).entries()], ([at]) => {
     const { combination, rules } = report.results[at]!.case
     return combination ? 'combinations' : (rules[0]?.split('-')[0]!.toLowerCase() ?? 'other')
   })

@@ -195,7 +195,7 @@ export class SocketPeerNetwork implements PeerNetwork {
 function attach(socket: Socket, listen: (link: Link) => LinkListener, tcp = socket): Link {
   const link = new SocketLink(socket, tcp)
   const listener = listen(link)
-  socket.on('data', (bytes) => listener.received(bytes))
+  socket.on('data', (bytes: Buffer) => listener.received(bytes))
   link.drained = () => listener.drained()
   let why: string | undefined
   socket.on('error', (error) => (why = reasonOf(error)))

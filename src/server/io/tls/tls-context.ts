@@ -119,7 +119,7 @@ export class TlsContext {
   }
 }
 
-/** The other side's certificates, its own first. Node.js 20 returns the others only once for each connection. */
+/** The other side's certificates, its own first. */
 function readPeerChain(socket: TLSSocket): readonly X509Certificate[] {
   const certificates: X509Certificate[] = []
   for (let each = socket.getPeerX509Certificate(); each !== undefined; each = each.issuerCertificate)

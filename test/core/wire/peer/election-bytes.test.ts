@@ -1,6 +1,6 @@
 /** Messages of the election port survive encoding and decoding, and invalid ones are rejected. */
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FrameError, MarshallingError } from '../../../../src/core/wire/index.js'
 import { ElectionStream, maxMessageLength } from '../../../../src/core/wire/peer/election-stream.js'
 import {
@@ -65,8 +65,8 @@ test('ELECTION-71: an initial message of one address and of several, byte by byt
   t.deepEqual(bytes, Buffer.concat([long(-65535n), long(2n), buffer(several)]))
 })
 
-test('ELECTION-71: an initial message is read as it was written, and is not whole before its last byte', (t) => {
-  t.notThrows(() =>
+test('ELECTION-71: an initial message is read as it was written, and is not whole before its last byte', async (t) => {
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(initials, fc.uint8Array({ maxLength: 9 }), fc.nat(), (message, behind, cut) => {
         const bytes = initialMessageBytes(message)
@@ -115,7 +115,7 @@ test('ELECTION-71: an invalid initial message is rejected with its place', (t) =
   })
 })
 
-test('ELECTION-73: a notification, byte by byte, and read as it was written', (t) => {
+test('ELECTION-73: a notification, byte by byte, and read as it was written', async (t) => {
   const notification = {
     state: 'LEADING',
     leader: 3n,
@@ -127,7 +127,7 @@ test('ELECTION-73: a notification, byte by byte, and read as it was written', (t
   const bytes = Buffer.concat([...vote, long(5n), int(2), buffer('ü')])
   t.deepEqual(notificationBytes(notification), bytes)
   t.deepEqual(readNotification(bytes), { ...notification, version: 2 })
-  t.notThrows(() =>
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(
         notifications,
@@ -161,8 +161,8 @@ test('ELECTION-74: a notification that is short, of another state, or whose leng
   }
 })
 
-test('ELECTION-72: messages arrive whole however the stream is split, with or without an initial message', (t) => {
-  t.notThrows(() =>
+test('ELECTION-72: messages arrive whole however the stream is split, with or without an initial message', async (t) => {
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(
         fc.boolean(),

@@ -1,7 +1,7 @@
 /** Messages of the quorum port survive encoding and decoding, and invalid ones are rejected. */
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { MarshallingError } from '../../../../src/core/wire/index.js'
 import { epochOf, makeZxid } from '../../../../src/core/tree/zxid.js'
 import { leaderPacket, readLeaderMessage } from '../../../../src/core/wire/peer/leader-message-bytes.js'
@@ -177,8 +177,8 @@ const learnerMessages = fc.oneof(
 ) as fc.Arbitrary<LearnerMessage>
 const cuts = fc.array(fc.nat(), { maxLength: 12 })
 
-test('BROADCAST-90, BROADCAST-93: a leader’s messages are decoded however the stream is split', (t) => {
-  t.notThrows(() =>
+test('BROADCAST-90, BROADCAST-93: a leader’s messages are decoded however the stream is split', async (t) => {
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(fc.array(leaderMessages, { maxLength: 5 }), cuts, (messages, places) =>
         isDeepStrictEqual(
@@ -191,8 +191,8 @@ test('BROADCAST-90, BROADCAST-93: a leader’s messages are decoded however the 
   )
 })
 
-test('BROADCAST-90, BROADCAST-94: a learner’s messages are decoded however the stream is split', (t) => {
-  t.notThrows(() =>
+test('BROADCAST-90, BROADCAST-94: a learner’s messages are decoded however the stream is split', async (t) => {
+  await t.notThrowsAsync(() =>
     fc.assert(
       fc.property(fc.array(learnerMessages, { maxLength: 5 }), cuts, (messages, places) =>
         isDeepStrictEqual(

@@ -17,7 +17,7 @@ async function secureClient(t: ExecutionContext): Promise<{ client: Client; reco
     pause: () => void socket.pause(),
     resume: () => void socket.resume(),
   })
-  socket.on('data', (bytes) => {
+  socket.on('data', (bytes: Buffer) => {
     records.push(bytes)
     client.received(bytes)
   })
