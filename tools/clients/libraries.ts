@@ -1,7 +1,7 @@
 /** The client libraries that `zoospec conform client` has adapters for: how to build and start them, and which rules they break. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { folderOf, missing, type NpmClient, versions } from '../bench/clients/installed-clients.js'
+import { folderOf, missing, versions } from '../bench/clients/installed-clients.js'
 import { apacheJars, currentRelease } from '../install/apache-releases.js'
 import { curatorJars, goModules, pinned, pins, python, rustBuild } from '../install/client-libraries.js'
 
@@ -26,13 +26,28 @@ function failure(reason: string, program: string, ...args: readonly string[]): s
 const versionOf = (debianPackage: string): string =>
   execFileSync('dpkg-query', ['-W', '-f', '${Version}', debianPackage], { encoding: 'utf8' }).split('-')[0]!
 
-const ofNpm = (name: NpmClient, adapter: string, broken: readonly string[]): Library => ({
-  name,
-  prepare: () => missing(name, (line) => void process.stderr.write(`${line}\n`)),
-  version: () => versions[name],
-  command: () => `cd ${folderOf(name)} && node {adapters}/${adapter}`,
-  broken,
-})
+/** The addon of npm's `zookeeper` doesn't compile for Node 26, so it is installed and run with a Node of its own. */
+const addonNode = { name: `node-${process.platform}-${process.arch}`, version: '24.24.1' }
+const addonNodeIn = (folder: string): string => join(folder, 'node_modules', addonNode.name)
+
+function installAddon(folder: string): string | undefined {
+  const install = ['npm', 'install', '--no-audit', '--no-fund', '--prefix', folder] as const
+  const node = addonNodeIn(folder)
+  return (
+    failure(
+      `npm can't install Node ${addonNode.version}`,
+      ...install,
+      `${addonNode.name}@${addonNode.version}`,
+    ) ??
+    failure(
+      'it needs make and a C++ compiler',
+      'env',
+      `npm_config_nodedir=${node}`,
+      ...install,
+      `zookeeper@${versions.zookeeper}`,
+    )
+  )
+}
 
 const ofMaven = (
   name: string,
@@ -151,8 +166,13 @@ export const libraries: readonly Library[] = [
     command: () => `${rustBuild}/debug/rust-client {servers}`,
     broken: ['CLIENT-15', 'CLIENT-19', 'CLIENT-46', 'WATCHER-60'],
   },
-  ofNpm('node-zookeeper-client', 'node-zookeeper-client.mjs {servers}', [
-    ...[
+  {
+    name: 'node-zookeeper-client',
+    prepare: () => missing('node-zookeeper-client', (line) => void process.stderr.write(`${line}\n`)),
+    version: () => versions['node-zookeeper-client'],
+    command: () =>
+      `cd ${folderOf('node-zookeeper-client')} && node {adapters}/node-zookeeper-client.mjs {servers}`,
+    broken: [
       'CLIENT-11',
       'CLIENT-15',
       'CLIENT-18',
@@ -162,14 +182,17 @@ export const libraries: readonly Library[] = [
       'CLIENT-35',
       'CLIENT-41',
       'CLIENT-50',
+      'CLIENT-66',
+      'CLIENT-80',
+      'WATCHER-60',
     ],
-    ...['CLIENT-66', 'CLIENT-80', 'WATCHER-60'],
-  ]),
-  ofNpm('zookeeper', 'zookeeper-of-npm.mjs {servers} 3>&1 >&2', [
-    'CLIENT-10',
-    'CLIENT-35',
-    'CLIENT-44',
-    'WATCHER-60',
-    'WIRE-15',
-  ]),
+  },
+  {
+    name: 'zookeeper',
+    prepare: (folder) => Promise.resolve(installAddon(folder)),
+    version: () => versions.zookeeper,
+    command: (folder) =>
+      `cd ${folder} && ${addonNodeIn(folder)}/bin/node {adapters}/zookeeper-of-npm.mjs {servers} 3>&1 >&2`,
+    broken: ['CLIENT-10', 'CLIENT-35', 'CLIENT-44', 'WATCHER-60', 'WIRE-15'],
+  },
 ]
