@@ -24,5 +24,5 @@ export async function holdsWithin(condition: () => boolean, within: number): Pro
 /** A timer may fire a little early. */
 export async function sleepAtLeast(ms: number): Promise<void> {
   const until = performance.now() + ms
-  while (performance.now() < until) await sleep(until - performance.now())
+  for (let now = performance.now(); now < until; now = performance.now()) await sleep(until - now)
 }

@@ -118,7 +118,7 @@ export class DeviatingServer {
   private async write(ms: number): Promise<void> {
     this.maxBacklog = Math.max(this.maxBacklog, ++this.backlog)
     this.diskFree = Math.max(this.diskFree, performance.now()) + ms
-    await sleep(this.diskFree - performance.now())
+    await sleep(Math.max(0, this.diskFree - performance.now()))
     this.backlog--
   }
 }

@@ -59,8 +59,8 @@ test('ACL-24, ACL-43: the server reads and matches IPv6 blocks as the spec does'
   const bits = fc.constantFrom('', '/0', '/1', '/8', '/9', '/16', '/17', '/33', '/127', '/128', '/129')
   const seen = new Set<string>()
   await fc.assert(
-    fc.property(client, address, bits, (from, ...parts) => {
-      const id = parts.join('')
+    fc.property(client, address, bits, (from, host, length) => {
+      const id = host + length
       const found = [ip.isValid(id), ip.matches(from, id)].join()
       if (id.includes(':')) seen.add(found)
       return found === [isBlock(id, true), isInBlock(from, id)].join()

@@ -38,10 +38,11 @@ function freeze(t: ExecutionContext, owner: object, name: string, path = '') {
   let thaw!: () => void
   const thawed = new Promise<void>((resolve) => (thaw = resolve))
   const frozen = { calls: 0, thaw }
-  wrap(t, owner, name, (proceed, [first]) => {
-    if (!withSlashes(String(first)).includes(withSlashes(path))) return proceed()
+  wrap(t, owner, name, (proceed, args) => {
+    if (!withSlashes(String(args[0])).includes(withSlashes(path))) return proceed()
     frozen.calls++
-    return thawed.then(proceed)
+    const result = thawed.then(proceed)
+    return typeof args.at(-1) === 'function' ? undefined : result
   })
   t.teardown(thaw)
   return frozen
@@ -74,7 +75,8 @@ test.serial('logs, snapshots, purges, epochs and sizes need no blocking call', a
   data.directory.housekeeping.purge()
   await data.directory.housekeeping.idle()
   t.regex(await say(server.port, 'dirs'), /^datadir_size: [1-9]/)
-  t.deepEqual(blocking, [])
+  // A copy, because ava loads modules for this comparison.
+  t.deepEqual([...blocking], [])
   t.is(members.fileNames(3).filter((name) => name.startsWith('snapshot.')).length, 3)
 })
 
