@@ -1,5 +1,6 @@
 /** The generated cases that `read-cases.ts` adds to every run. Their seeds are fixed, so that results can be compared between runs. */
 import * as fc from 'fast-check'
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus'
 import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'
 import { pendingWrites } from './pending-writes.js'
@@ -13,18 +14,15 @@ const pendingSeeds = [2, 4, 6, 8, 10, 12]
 const parseLines = (heading: string, file: string, lines: readonly string[]): readonly Case[] =>
   parseCases([`# ${heading}`, ...lines].join('\n'), `src/conform/suite/generated/${file}`)
 
-async function caseOf(
-  heading: string,
-  file: string,
-  program: fc.Arbitrary<readonly string[]>,
-  seed: number,
-): Promise<Case> {
-  const [lines] = await fc.sample(fc.noBias(program), { seed, numRuns: 1 })
-  const [parsed] = parseLines(heading, file, lines!)
+function caseOf(heading: string, file: string, program: fc.Arbitrary<readonly string[]>, seed: number): Case {
+  // This draws what `fc.sample` would, but synchronously. Stored baselines depend on these very programs.
+  const generator = xorshift128plus(seed)
+  generator.jump()
+  const [parsed] = parseLines(heading, file, program.generate(new fc.Random(generator), undefined).value)
   return { ...parsed!, isGenerated: true }
 }
 
-function pendingCase(nth: number): Promise<Case> {
+function pendingCase(nth: number): Case {
   return caseOf(
     `SERVICE-22, TREE-81, TREE-41, TREE-92: pending writes see each other, program ${nth}`,
     'pending-writes.ts',
@@ -32,26 +30,6 @@ function pendingCase(nth: number): Promise<Case> {
     nth,
   )
 }
-
-const programs = await Promise.all([
-  ...[1, 2, 3, 4].map((nth) =>
-    caseOf(
-      `SERVICE-22, TREE-41, WATCHER-34: clients share znodes and watches, program ${nth}`,
-      'shared-watches.ts',
-      sharedWatches,
-      nth,
-    ),
-  ),
-  ...pendingSeeds.map(pendingCase),
-  ...Object.entries(restarts).map(([from, restart], at) =>
-    caseOf(
-      `SERVICE-70, TREE-93, TREE-85, TREE-73: all state survives a restart from ${from}`,
-      'restarts.ts',
-      acrossRestarts(restart),
-      at + 1,
-    ),
-  ),
-])
 
 /** A smaller case would show nothing that the other cases don't. */
 const minShare = 0.005
@@ -72,5 +50,21 @@ export const generatedCases = (): readonly Case[] => [
   ...(parsedSizes ??= Object.entries(listSizeCases()).flatMap(([heading, lines]) =>
     parseLines(heading, 'sizes.ts', lines),
   )),
-  ...programs,
+  ...[1, 2, 3, 4].map((nth) =>
+    caseOf(
+      `SERVICE-22, TREE-41, WATCHER-34: clients share znodes and watches, program ${nth}`,
+      'shared-watches.ts',
+      sharedWatches,
+      nth,
+    ),
+  ),
+  ...pendingSeeds.map(pendingCase),
+  ...Object.entries(restarts).map(([from, restart], at) =>
+    caseOf(
+      `SERVICE-70, TREE-93, TREE-85, TREE-73: all state survives a restart from ${from}`,
+      'restarts.ts',
+      acrossRestarts(restart),
+      at + 1,
+    ),
+  ),
 ]
