@@ -7,7 +7,8 @@ export function followArrows(): void {
   for (const part of document.querySelectorAll<SVGElement>('.drawn [data-cites]:not(:has([data-cites]))')) {
     part.tabIndex = 0
     part.role = 'link'
-    part.ariaLabel = `${part.textContent} (${part.dataset['cites']})`
+    const lines = [...part.childNodes].map((line) => line.textContent)
+    part.ariaLabel = `${lines.join(' ')} (${part.dataset['cites']})`
     part.closest('svg')!.role = 'group'
   }
   document.addEventListener('click', follow)
