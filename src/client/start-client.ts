@@ -44,14 +44,8 @@ export async function startClient(
   const maxBuffer = Number(options.maxBuffer ?? 0xfffff)
   signal?.throwIfAborted()
   let hasConnected = false
-  let welcome!: () => void
-  let refuse!: () => void
-  let close!: () => void
-  const connected = new Promise<'connected' | 'refused'>((resolve) => {
-    welcome = () => resolve('connected')
-    refuse = () => resolve('refused')
-  })
-  const closed = new Promise<void>((resolve) => (close = resolve))
+  const { promise: connected, resolve: answer } = Promise.withResolvers<'connected' | 'refused'>()
+  const { promise: closed, resolve: close } = Promise.withResolvers<void>()
   const states = new Set<ChangeSignal>()
   const changed = (): void => states.forEach((signal) => signal.changed())
   const connection: SessionConnection = new SessionConnection(
@@ -61,11 +55,11 @@ export async function startClient(
         hasConnected = true
         watched.missed()
         changed()
-        welcome()
+        answer('connected')
       },
       disconnected: changed,
       expired() {
-        if (session !== undefined && !hasConnected) refuse()
+        if (session !== undefined && !hasConnected) answer('refused')
         const { ending } = sharedSession
         ephemerals.clear()
         sharedSession.ending = new AbortController()

@@ -19,6 +19,7 @@ const withApache = ifInstalled(canRun(release), 'zookeeper', test.serial)
 /** What zkCli.sh runs. */
 const zkCli = [
   ...[java, '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dfile.encoding=UTF-8'],
+  '--sun-misc-unsafe-memory-access=allow', // or Java warns about Netty
   ...['-cp', apacheJars(release).join(':'), 'org.apache.zookeeper.ZooKeeperMain'],
 ]
 const shell = [process.execPath, cliPath, 'shell', '--timeout', '60']

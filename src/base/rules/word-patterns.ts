@@ -5,7 +5,7 @@ export const isPlainWord = (word: string): boolean => /^[A-Za-z][a-z]+$/.test(wo
 
 /** Matches a name with its plural, and a plain word in its regular forms: watch, watches, watched, watching. */
 export function wordPattern(word: string): RegExp {
-  const escaped = word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')
+  const escaped = RegExp.escape(word)
   // Messages are written in capitals: a proposal is not a PROPOSAL.
   if (/^[A-Z]{3,}$/.test(word)) return new RegExp(`(?<!\\w)${word}s?(?!\\w)`)
   const forms = isPlainWord(word) ? regularForms(singular(word)) : [`${escaped}s`]

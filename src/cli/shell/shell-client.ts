@@ -181,8 +181,8 @@ export class ShellClient {
 
   private open(): SessionConnection {
     const { servers, timeout, session } = this.options
-    let closed!: () => void
-    this.closed = new Promise((resolve) => (closed = resolve))
+    const { promise, resolve: closed } = Promise.withResolvers<void>()
+    this.closed = promise
     this.watches.clear()
     let wasDisconnected = false
     const changed = (): void => this.waiters.forEach((check) => check())

@@ -23,8 +23,8 @@ export class ReadWriteLock {
   /** Waits for exclusive use, and returns the function that ends it. */
   async acquire(): Promise<() => void> {
     const previous = this.last
-    let release!: () => void
-    this.last = new Promise<void>((resolve) => (release = resolve))
+    const { promise, resolve: release } = Promise.withResolvers<void>()
+    this.last = promise
     await previous
     await Promise.allSettled(this.readers)
     return release
