@@ -14,7 +14,7 @@ export async function checkPageCommands(t: ExecutionContext, page: string, min: 
     writeFileSync(join(folder, file), content)
   for (const [, file = ''] of text.matchAll(/^cp \.\.\/zoospec\/(\S+) \.$/gm))
     copyFileSync(file, join(folder, basename(file)))
-  const sessions = [...text.matchAll(/^```console\n\$ npx zoospec (.*)\n([^]*?)^```$/gm)]
+  const sessions = [...text.matchAll(/^\$ npx zoospec (.*)\n([^]*?)(?=^\$ |^```$)/gm)]
   t.true(sessions.length >= min)
   for (const [, command = '', shown = ''] of sessions) {
     const args = [resolve('dist/src/cli/main.js'), ...command.split(' ')]
