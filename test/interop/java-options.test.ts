@@ -47,6 +47,9 @@ const ofArgumentFile = optionsText(
   [' ', '\f', '\n', '\r\n', ' # "-Dp=comment\n', '#touching\n', '"open quote\n', '\n\n# -Dp=line\r'],
 )
 
+/** The comment swallows the name, so the next option becomes the name `-Dp1`. */
+const lostName: [string] = ['-D""p0=#touching\n-Dp1= ']
+
 /** Java prints a value's line breaks on lines of their own, so the options above contain none. */
 function askJava(environment: Record<string, string>): Record<string, string> {
   const flags = ['-Xint', '-XX:+UseSerialGC', '-XshowSettings:properties', '-version']
@@ -54,7 +57,7 @@ function askJava(environment: Record<string, string>): Record<string, string> {
   if (status !== 0) throw new Error(stderr)
   const settings = stderr.slice(stderr.indexOf('Property settings:'))
   return Object.fromEntries(
-    [...settings.matchAll(/^ {4}(p(?!ath\.).*?) = (.*)$/gm)].map(([, key, value]) => [key, value]),
+    [...settings.matchAll(/^ {4}((?:-D)*p(?!ath\.).*?) = (.*)$/gm)].map(([, key, value]) => [key, value]),
   )
 }
 
@@ -77,5 +80,7 @@ for (const [variable, reference, texts] of ways)
       )
       deepStrictEqual(ours, askJava(environment))
     })
-    await t.notThrowsAsync(() => fc.assert(agrees, { seed, numRuns: runs(reference === '@' ? 100 : 25) }))
+    const parameters =
+      reference === '@' ? { examples: [lostName], numRuns: runs(100) } : { numRuns: runs(25) }
+    await t.notThrowsAsync(() => fc.assert(agrees, { seed, ...parameters }))
   })

@@ -6,3 +6,6 @@ import { seed } from './runs.js'
 const isMutantRun = process.env['ZOOSPEC_MUTANT'] !== undefined
 
 fc.configureGlobal({ seed, endOnFailure: isMutantRun })
+
+// ava doesn't print an error's cause.
+fc.installGlobalPlugin(fc.defaultReporter({ includeErrorInReport: true }))

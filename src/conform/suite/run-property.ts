@@ -7,6 +7,6 @@ export async function runProperty<Values>(
 ): Promise<fc.RunDetails<Values>> {
   const { promise, resolve } = Promise.withResolvers<fc.RunDetails<Values>>()
   const plugins = [...(parameters.plugins ?? []), () => ({ onAllRunsComplete: resolve })]
-  await fc.assert(property, { ...parameters, plugins, noDefaultPlugins: true })
+  await fc.assert(property, { ...parameters, plugins, noDefaultPlugins: true, noGlobalPlugins: true })
   return promise
 }
