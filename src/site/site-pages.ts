@@ -1,5 +1,5 @@
 /** The pages of the site in reading order, with their sources. */
-import { recipeSystems } from '../check/systems/recipes/recipe-systems.js'
+import { builtInRecipes } from '../check/models/recipes/built-in-recipes.js'
 import { capitalize } from '../base/text/capitalize.js'
 
 export interface SitePage {
@@ -37,7 +37,7 @@ const subsystems = [
 ]
 
 /** Folders in `spec/recipes`. Several models can share one. */
-export const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
+export const recipes = [...new Set(builtInRecipes.map(({ machine }) => machine))]
 
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [

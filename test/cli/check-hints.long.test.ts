@@ -2,7 +2,7 @@
 // runner: computes, alone
 import test, { type ExecutionContext } from 'ava'
 import { type Engine, engine } from '../../src/check/io/engine.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import type { ModelRequest } from '../../src/check/model/counterexample.js'
 import { checkWith } from '../../src/cli/check/check-command.js'
@@ -23,7 +23,7 @@ async function run(file: string, flags: string, isDry = false) {
   const runCheck: Engine['runCheck'] = async (request, options, ...rest) => {
     asked.push(request)
     if (options.walk) return engine.runCheck(request, { ...options, workers: 1 }, ...rest)
-    const result = await check(await spaceOf(request), {
+    const result = await exploreSpace(await spaceOf(request), {
       request,
       maxStates: isDry ? 1 : options.states,
       ...(isDry && { maxDepth: 0 }),

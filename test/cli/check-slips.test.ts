@@ -2,13 +2,13 @@
 // runner: computes, alone, large
 import test, { type ExecutionContext } from 'ava'
 import { type Engine, engine } from '../../src/check/io/engine.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { checkWith } from '../../src/cli/check/check-command.js'
 import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/output.js'
 
-const runCheck: Engine['runCheck'] = async (request) => check(await spaceOf(request), { request })
+const runCheck: Engine['runCheck'] = async (request) => exploreSpace(await spaceOf(request), { request })
 
 /** @param fields they are in line 6 of the file */
 async function run(t: ExecutionContext, fields: string, flags = ['--model', 'ensemble']) {

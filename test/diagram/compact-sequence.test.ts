@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { networkModel } from '../../src/check/spaces/network-model.js'
-import { composed } from '../../src/check/systems/composed-system.js'
+import { composed } from '../../src/check/models/composed-model.js'
 import { ModelWalk } from '../../src/check/replay/model-walk.js'
 import { sequenceMermaid } from '../../src/diagram/sequence/sequence-mermaid.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'

@@ -5,9 +5,9 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'nod
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import type { OwnInvariant, Variant } from 'zoospec/variant'
-import { systems } from '../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../src/check/models/built-in-models.js'
 import { checkWith } from '../../src/cli/check/check-command.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { atItsBounds } from '../support/at-its-bounds.js'
 import { exampleFile, exampleVariant } from '../support/example-variant.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
@@ -47,9 +47,9 @@ for (const [declare, [, name = '', holds, rule]] of rotate(test.serial, [...rows
 /** The first rule that a variant violates within its bounds; null if it holds. */
 async function firstViolated(variant: Variant): Promise<string | null> {
   const { model: name = 'ensemble', ...given } = variant.bounds
-  const system = systems.find((each) => each.name === name)!
-  const request = { model: String(name), bounds: { ...defaultsOf(system), ...given } }
-  const { violations, exhausted } = await check(system.make(request.bounds, variant), { request })
+  const builtIn = builtInModels.find((each) => each.name === name)!
+  const request = { model: String(name), bounds: { ...defaultsOf(builtIn), ...given } }
+  const { violations, exhausted } = await exploreSpace(builtIn.make(request.bounds, variant), { request })
   if (violations.length === 0 && !exhausted) throw new Error(`${variant.id} was not explored completely`)
   return violations[0]?.violation.rule ?? null
 }

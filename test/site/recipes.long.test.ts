@@ -1,7 +1,7 @@
 /** Recipes in the explorer and in the animation, used by clicks and keys. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
-import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'
+import { builtInRecipes } from '../../src/check/models/recipes/built-in-recipes.js'
 import { variantModules } from '../../src/site/io/variant-modules.js'
 import { readerTests } from './reader.js'
 import { rotate } from '../support/skips.js'
@@ -14,7 +14,7 @@ const service = (page: Page) => page.getByRole('region', { name: 'The service' }
 const overflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - innerWidth')
 
-for (const [declare, { name }] of rotate(readerTest, recipeSystems))
+for (const [declare, { name }] of rotate(readerTest, builtInRecipes))
   declare(`${name}: clients stand side by side, on a phone too`, async (t, reader) => {
     const { go, page, barriers, complaints } = reader
     for (const width of [1440, 390]) {

@@ -15,8 +15,8 @@ import {
   operations,
   operationsWith,
 } from '../../spec/vocabulary/index.js'
-import { basicRequests, furtherRequests } from '../../src/check/systems/tree/tree-requests.js'
-import { evaluateByMachines } from '../../src/check/systems/varied/by-tree.js'
+import { basicRequests, furtherRequests } from '../../src/check/models/tree/tree-requests.js'
+import { evaluateByMachines } from '../../src/check/models/varied/by-tree.js'
 import { sampleRequest } from '../../src/compare/scenario/sample-request.js'
 import { parseRequest } from '../../src/compare/scenario/scenario-command.js'
 import { formatRequest } from '../../src/compare/traces/format-request.js'

@@ -1,14 +1,14 @@
 /** Random walks of an ensemble, for tests that check every step of its machines. */
-import type { Bounds } from '../../src/check/systems/ensemble-bounds.js'
+import type { EnsembleBounds } from '../../src/check/models/ensemble-bounds.js'
 import type { Machines, Stepper } from '../../spec/ensemble/ensemble-server.js'
 import { networkModel } from '../../src/check/spaces/network-model.js'
 import { Random } from '../../src/base/random/random.js'
-import { ensembleOf } from '../../src/check/systems/ensemble-system.js'
+import { ensembleOf } from '../../src/check/models/ensemble-model.js'
 
 /** Walks the ensemble of some machines. */
 export function walkEnsemble(
   machines: Machines,
-  bounds: Partial<Bounds>,
+  bounds: Partial<EnsembleBounds>,
   { walks, steps, seed }: { readonly walks: number; readonly steps: number; readonly seed: number },
 ): void {
   const model = networkModel(ensembleOf(machines, { symmetry: false, ...bounds }))

@@ -1,7 +1,7 @@
 /** Checks operators' procedures in tests. */
 import { readFileSync } from 'node:fs'
-import { procedureSpace } from '../../src/check/systems/lists/procedure-space.js'
-import { check, requestOf } from '../../src/check/io/explore-space.js'
+import { procedureSpace } from '../../src/check/models/lists/procedure-space.js'
+import { exploreSpace, requestOf } from '../../src/check/io/explore-space.js'
 
 export const folder = 'spec/reconfiguration/procedures'
 
@@ -11,7 +11,7 @@ export async function verdictOf(
   bounds: Readonly<Record<string, number | boolean>> = {},
   maxStates = 3_000_000,
 ): Promise<readonly [rule: string, steps: number]> {
-  const result = await check(procedureSpace('own.txt', text, { crashes: 0, ...bounds }), {
+  const result = await exploreSpace(procedureSpace('own.txt', text, { crashes: 0, ...bounds }), {
     request: requestOf('own.txt'),
     maxStates,
   })

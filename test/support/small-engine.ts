@@ -1,5 +1,5 @@
 /** A simple engine for tests of the commands: it explores the lease model breadth first, in one thread. */
-import type { CheckOptions, Engine } from '../../src/check/io/engine.js'
+import type { EngineOptions, Engine } from '../../src/check/io/engine.js'
 import type { Counterexample, ModelRequest } from '../../src/check/model/counterexample.js'
 import type { Model } from '../../src/check/model/model.js'
 import type { ModelOption } from '../../src/check/model/model-options.js'
@@ -28,7 +28,7 @@ export const smallModels: readonly ModelOption[] = [
 ]
 
 /** Every request to the engine, with its options. */
-export type EngineRequests = { readonly request: ModelRequest; readonly options: CheckOptions }[]
+export type EngineRequests = { readonly request: ModelRequest; readonly options: EngineOptions }[]
 
 export function smallEngine(requests: EngineRequests = []): Engine {
   return {

@@ -1,18 +1,18 @@
 /**
  * `npm run task bench:check`: measures the states that the model checker generates a second, with one and two threads, and the
- * memory of a state. `checker-systems.ts` lists the systems. Each run has a process of its own, so none inherits memory or compiled code.
+ * memory of a state. `checker-models.ts` lists the models. Each run has a process of its own, so none inherits memory or compiled code.
  */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { check, requestOf } from '../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../src/check/io/explore-space.js'
 import { walk } from '../../src/check/io/walk-space.js'
-import { comparedWithSpin, measured } from './checker-systems.js'
+import { comparedWithSpin, measured } from './checker-models.js'
 import { hasSpin, runSpin } from './spin-speed.js'
 
 const help = `npm run task bench:check -- [options]
   --states N    distinct states of each run (5000000)
-  --only TEXT   only systems whose name contains TEXT
+  --only TEXT   only models whose name contains TEXT
 `
 
 /** A run's figures, as its process prints them. */
@@ -27,7 +27,7 @@ interface Run {
 const rate = ({ generated, seconds }: Pick<Run, 'generated' | 'seconds'>): number => generated / seconds
 const amount = (value: number): string => Math.round(value).toLocaleString('en')
 
-/** Explores a system, or takes walks with 0 threads, in this process. */
+/** Explores a model, or takes walks with 0 threads, in this process. */
 async function run(name: string, workers: number, maxStates: number): Promise<Run> {
   const { source } = measured.find((each) => each.name === name)!
   const request = requestOf(name)
@@ -36,7 +36,7 @@ async function run(name: string, workers: number, maxStates: number): Promise<Ru
     const { generated, seconds } = await walk(source, { request, seed: 1, walks: 20_000, depth: 100 })
     return { generated, seconds, distinct: 0, depth: 100, bytes: 0 }
   }
-  const { generated, distinct, depth, seconds, memoryBytes } = await check(source, {
+  const { generated, distinct, depth, seconds, memoryBytes } = await exploreSpace(source, {
     request,
     maxStates,
     workers,

@@ -5,8 +5,8 @@
 import { parseArgs } from 'node:util'
 import type { CheckResult } from '../../src/check/engine/check-result.js'
 import { flagsBeyond } from '../../src/check/larger-bounds/raise-bounds.js'
-import { systems } from '../../src/check/systems/systems-table.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { builtInModels } from '../../src/check/models/built-in-models.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { sourceOf } from '../../src/check/io/requested-space.js'
 import { amount, bytes, duration } from '../../src/base/text/format-numbers.js'
 import { largerBounds } from './larger-bounds.js'
@@ -29,18 +29,18 @@ else await checkPairs(Number(values.pairs))
 
 async function checkListed(): Promise<void> {
   for (const { model, bounds } of largerBounds) {
-    const system = systems.find(({ name }) => name === model)!
-    const request = { model, bounds: { ...defaultsOf(system), ...bounds } }
-    const result = await check(sourceOf(request), { request, workers: Number(values.workers) })
+    const builtIn = builtInModels.find(({ name }) => name === model)!
+    const request = { model, bounds: { ...defaultsOf(builtIn), ...bounds } }
+    const result = await exploreSpace(sourceOf(request), { request, workers: Number(values.workers) })
     printResult(model, formatBounds(bounds), result)
   }
 }
 
 async function checkPairs(states: number): Promise<void> {
-  for (const system of systems)
-    for (const raised of [...raisedAlone(system), ...raisedInPairs(system)]) {
-      const flags = flagsBeyond(raised.bounds, defaultsOf(system))
-      printResult(system.name, flags, await exploreRaised(system, raised, states))
+  for (const builtIn of builtInModels)
+    for (const raised of [...raisedAlone(builtIn), ...raisedInPairs(builtIn)]) {
+      const flags = flagsBeyond(raised.bounds, defaultsOf(builtIn))
+      printResult(builtIn.name, flags, await exploreRaised(builtIn, raised, states))
     }
 }
 

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requestFrom } from '../../src/check/io/counterexample-files.js'
 import { engine } from '../../src/check/io/engine.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { retrace } from '../../src/check/io/retrace.js'
 import { writeScenario } from '../../src/check/files/counterexample-scenario.js'
 import type { Counterexample } from '../../src/check/model/counterexample.js'
@@ -15,7 +15,7 @@ import { sequenceOf } from '../../src/diagram/sequence/sequence.js'
 import { addFootnotes } from '../../src/diagram/footnotes.js'
 import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
-import { systems } from '../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../src/check/models/built-in-models.js'
 import { loadVariant } from '../../src/check/io/variant-file.js'
 import { knownBugs, readStateCounts, statesFile } from './known-bugs.js'
 import { bugFolder, root, variantFile } from '../checkout.js'
@@ -34,12 +34,12 @@ async function find(id: string): Promise<FoundBug> {
   const variant = await loadVariant(file)
   const changed = Object.keys(variant.machines)
   const { model, ...own } = variant.bounds
-  const [shown] = modelsFor(systems, changed, Object.keys(own))
-  const system = systems.find(({ name }) => name === (model ?? shown?.name))
-  if (system === undefined) throw new Error(`${id}: no model runs ${changed.join(', ')}`)
-  const bounds = { ...defaultsOf(system), ...own }
-  const request = { model: system.name, bounds, variant: file }
-  const { violations, distinct, seconds } = await check(system.make(bounds, variant), { request })
+  const [shown] = modelsFor(builtInModels, changed, Object.keys(own))
+  const builtIn = builtInModels.find(({ name }) => name === (model ?? shown?.name))
+  if (builtIn === undefined) throw new Error(`${id}: no model runs ${changed.join(', ')}`)
+  const bounds = { ...defaultsOf(builtIn), ...own }
+  const request = { model: builtIn.name, bounds, variant: file }
+  const { violations, distinct, seconds } = await exploreSpace(builtIn.make(bounds, variant), { request })
   const [found] = violations
   if (found === undefined) throw new Error(`${id}: no violation at its bounds`)
   const { counterexample } = await retrace(engine, found)

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { boundsAbove } from '../../src/check/larger-bounds/raise-bounds.js'
 import { measuredGrowth, measuredStates } from '../../src/check/larger-bounds/measured-growth.js'
-import { systems } from '../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../src/check/models/built-in-models.js'
 import { engine } from '../../src/check/io/engine.js'
 import { root } from '../checkout.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
@@ -22,21 +22,21 @@ const options = { walk: false, seed: 1, workers: 1, resume: false, maxViolations
 
 const states: Record<string, number> = {}
 const growth: Record<string, Readonly<Record<string, number>>> = {}
-for (const system of systems) {
-  const { name: model } = system
+for (const builtIn of builtInModels) {
+  const { name: model } = builtIn
   if (only.length > 0 && !only.includes(model)) {
     if (measuredStates[model] !== undefined) states[model] = measuredStates[model]
     if (measuredGrowth[model] !== undefined) growth[model] = measuredGrowth[model]
     continue
   }
-  const usual = defaultsOf(system)
+  const usual = defaultsOf(builtIn)
   const statesOf = async (bounds: typeof usual): Promise<number> => {
     const request = { model, bounds }
     return (await engine.runCheck(request, options, () => {}, AbortSignal.timeout(timeLimit))).distinct
   }
   const min = (states[model] = await statesOf(usual))
   const factors: Record<string, number> = (growth[model] = {})
-  for (const { raised, bounds } of boundsAbove(usual, system)) {
+  for (const { raised, bounds } of boundsAbove(usual, builtIn)) {
     factors[raised] = Number(((await statesOf(bounds as typeof usual)) / min).toPrecision(2))
     process.stdout.write(`${model} ${raised}: ${factors[raised]}\n`)
   }

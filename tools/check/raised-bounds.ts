@@ -2,7 +2,7 @@
 import type { CheckResult } from '../../src/check/engine/check-result.js'
 import { boundsAbove, type RaisedBounds } from '../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf, type ModelOption } from '../../src/check/model/model-options.js'
-import { check } from '../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 
 export const raisedAlone = (model: ModelOption): readonly RaisedBounds[] =>
@@ -25,5 +25,5 @@ export async function exploreRaised(
   states: number,
 ): Promise<CheckResult> {
   const request = { model: name, bounds }
-  return check(await spaceOf(request), { request, maxStates: states })
+  return exploreSpace(await spaceOf(request), { request, maxStates: states })
 }

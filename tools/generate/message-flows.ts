@@ -9,7 +9,7 @@ import { stepMarks } from '../../src/diagram/io/step-marks.js'
 import { sequenceMermaid } from '../../src/diagram/sequence/sequence-mermaid.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { sequenceOf, type Sequence } from '../../src/diagram/sequence/sequence.js'
-import { type Outcome, playEnsemble } from '../../src/check/scenario/run-ensemble.js'
+import { type ScenarioResult, playEnsemble } from '../../src/check/scenario/run-ensemble.js'
 import { findRoot } from '../../src/base/io/read-rules.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { decodeText } from '../../src/base/text/decode-text.js'
@@ -43,12 +43,12 @@ function drawFolder(scenarios: string): ReturnType<typeof drawFlows> {
   })
 }
 
-function picturesIn({ blocks }: Outcome): readonly string[] {
+function picturesIn({ blocks }: ScenarioResult): readonly string[] {
   return [...new Set(blocks.flat().flatMap(({ picture }) => picture ?? []))]
 }
 
 /** The steps of a picture, between the servers that take part. */
-export function flowOf({ processes, blocks }: Outcome, picture: string): Sequence {
+export function flowOf({ processes, blocks }: ScenarioResult, picture: string): Sequence {
   const steps = blocks
     .flat()
     .filter((outcome) => outcome.picture === picture)

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { type ModelOption, runs } from '../../src/check/model/model-options.js'
-import { systems } from '../../src/check/systems/systems-table.js'
-import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'
+import { builtInModels } from '../../src/check/models/built-in-models.js'
+import { builtInRecipes } from '../../src/check/models/recipes/built-in-recipes.js'
 
 export const featuresPage = 'spec/variants/README.md'
 
@@ -44,8 +44,8 @@ const features: Readonly<Record<string, Test>> = {
 
 /** The page with a current table. */
 export function withFeatures(page: string): string {
-  const rows = systems
-    .filter(({ name }) => !recipeSystems.some((recipe) => recipe.name === name))
+  const rows = builtInModels
+    .filter(({ name }) => !builtInRecipes.some((recipe) => recipe.name === name))
     .map(
       (model) =>
         `| \`${model.name}\` | ${Object.keys(features)

@@ -69,7 +69,7 @@ export const layers = [
   'src/check/upgrade',
   'src/check/report',
   'src/check/files',
-  'src/check/systems',
+  'src/check/models',
   'src/check/scenario',
   'src/check/variants',
   'src/check/diff',

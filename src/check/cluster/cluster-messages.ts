@@ -10,7 +10,7 @@ import type { Trail } from './cluster-part.js'
 import type { Parcel } from './parcel.js'
 
 /** A bulk-synchronous step: all processes run it, and exchange messages until each has received all of the others'. */
-export type Task =
+export type ClusterTask =
   /** Finds the initial states, or reads the checkpoint that the run continues. */
   | { readonly do: 'seed' }
   /** Expands a level. @param save whether to write a checkpoint before */
@@ -95,7 +95,7 @@ export type ClusterMessage =
       /** The depth of the checkpoint to continue from. */
       readonly from: number | null
     }
-  | { readonly kind: 'task'; readonly run: string; readonly step: number; readonly task: Task }
+  | { readonly kind: 'task'; readonly run: string; readonly step: number; readonly task: ClusterTask }
   | { readonly kind: 'over'; readonly run: string; readonly verdict: string; readonly code: number }
   // Between processes, within a task.
   | (PartHeader & { readonly kind: 'states'; readonly parcel: Parcel })

@@ -8,13 +8,13 @@ import { type RebuiltPath, pathThrough } from '../engine/path-to-state.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Space } from '../model/space.js'
 import { type DeadEnd, shallowerOf } from './backward-search.js'
-import type { Task, TaskResult } from './cluster-messages.js'
+import type { ClusterTask, TaskResult } from './cluster-messages.js'
 import type { Trail } from './cluster-part.js'
 
 export class ClusterPaths {
   /** @param ask broadcasts a task to all processes, and collects their results */
   constructor(
-    private readonly ask: (task: Task) => Promise<readonly TaskResult[]>,
+    private readonly ask: (task: ClusterTask) => Promise<readonly TaskResult[]>,
     private readonly run: { readonly space: Space; readonly request: ModelRequest },
   ) {}
 

@@ -1,11 +1,11 @@
 /** Model-checks one mutant of the spec for `zoospec mutate`: tries a list of small bounds until a violation kills the mutant. */
 import type { Variant } from '../../../spec/variants/variant.js'
-import { check } from './explore-space.js'
+import { exploreSpace } from './explore-space.js'
 import { farBounds, usualBounds } from '../mutate/mutation-bounds.js'
-import { type System, systems } from '../systems/systems-table.js'
+import { type BuiltInModel, builtInModels } from '../models/built-in-models.js'
 import type { MutantVerdict } from '../mutate/run-mutants.js'
 import { defaultsOf } from '../model/model-options.js'
-import { spaceOrFailedStart } from '../systems/failed-start.js'
+import { spaceOrFailedStart } from '../models/failed-start.js'
 
 /** The state limit for one set of bounds. */
 const defaultMaxStates = 300_000
@@ -22,15 +22,15 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
   let states = 0
   let seconds = 0
   let isExercised = false
-  for (const { system, bounds, maxStates } of triesOf(id, Object.keys(variant.machines))) {
-    const all = { ...defaultsOf(system), ...bounds }
-    const space = spaceOrFailedStart(system.name, () => system.make(all, variant))
-    const request = { model: system.name, bounds: all }
+  for (const { model, bounds, maxStates } of triesOf(id, Object.keys(variant.machines))) {
+    const all = { ...defaultsOf(model), ...bounds }
+    const space = spaceOrFailedStart(model.name, () => model.make(all, variant))
+    const request = { model: model.name, bounds: all }
     const ends = AbortSignal.any([
       signal,
       AbortSignal.timeout(maxStates === Infinity ? farTimeLimit : timeLimit),
     ])
-    const result = await check(space, { request, signal: ends, maxStates, maxDepth: depthLimit })
+    const result = await exploreSpace(space, { request, signal: ends, maxStates, maxDepth: depthLimit })
     states += result.distinct
     seconds += result.seconds
     isExercised ||= result.verdict !== 'not exercised' || result.covered.exercised === true
@@ -43,7 +43,7 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
 }
 
 interface MutantAttempt {
-  readonly system: System
+  readonly model: BuiltInModel
   readonly bounds: Readonly<Record<string, number | boolean>>
   readonly maxStates: number
 }
@@ -51,13 +51,15 @@ interface MutantAttempt {
 /** The runs for a mutant: first the larger (`far`) bounds that are listed for its id, if any, then the usual ones. */
 function triesOf(id: string, changed: readonly string[]): readonly MutantAttempt[] {
   const far = farBounds(id)
-  const affected = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
+  const affected = builtInModels.filter(({ machines }) =>
+    machines.some((machine) => changed.includes(machine)),
+  )
   return [
-    ...affected.flatMap((system) =>
-      system.name === far?.system ? [{ system, bounds: far.bounds, maxStates: Infinity }] : [],
+    ...affected.flatMap((model) =>
+      model.name === far?.model ? [{ model, bounds: far.bounds, maxStates: Infinity }] : [],
     ),
-    ...affected.flatMap((system) =>
-      (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: defaultMaxStates })),
+    ...affected.flatMap((model) =>
+      (usualBounds[model.name] ?? [{}]).map((bounds) => ({ model, bounds, maxStates: defaultMaxStates })),
     ),
   ]
 }

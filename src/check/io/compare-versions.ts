@@ -1,7 +1,7 @@
 /** Model-checks two versions of the spec at the same bounds, for `zoospec diff`. It selects the models that run a changed machine. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import type { CheckOptions, Engine } from './engine.js'
+import type { EngineOptions, Engine } from './engine.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { withFinalPass, withinFinalPass } from '../model/final-pass.js'
 import { defaultsOf, type ModelOption, modelsFor } from '../model/model-options.js'
@@ -53,7 +53,7 @@ export async function compareVersions(
   on: Engine,
   versions: readonly [Version, Version],
   changed: readonly string[],
-  options: CheckOptions,
+  options: EngineOptions,
   onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<readonly VersionComparison[]> {

@@ -7,11 +7,11 @@ import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { Space } from '../model/space.js'
 import type { Shard } from '../../base/shards/shard.js'
 import type { WalkedSteps } from '../../base/shards/walked-steps.js'
-import { systems } from '../systems/systems-table.js'
-import { procedures } from '../systems/lists/procedure-space.js'
-import { ownRecipes } from '../systems/recipes/own-recipe.js'
+import { builtInModels } from '../models/built-in-models.js'
+import { procedures } from '../models/lists/procedure-space.js'
+import { ownRecipes } from '../models/recipes/own-recipe.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
-import { check } from './explore-space.js'
+import { exploreSpace } from './explore-space.js'
 import { checkMutant } from './check-mutant.js'
 import { sourceOf, spaceOf } from './requested-space.js'
 import { memoryTaken } from './memory.js'
@@ -20,7 +20,7 @@ import { usualDepth } from '../engine/walker.js'
 import { runJob } from './worker-pool.js'
 import { importFile } from './source-file.js'
 
-export interface CheckOptions {
+export interface EngineOptions {
   /** Seeded random walks instead of every state. */
   readonly walk: boolean
   /** One guided walk in their place. */
@@ -58,7 +58,7 @@ export interface Engine {
   /** Explores a model. Aborting the signal ends it with `unfinished`. Throws an {@link InputError} for an invalid request. */
   runCheck(
     request: ModelRequest,
-    options: CheckOptions,
+    options: EngineOptions,
     onProgress: (progress: Progress) => void,
     signal: AbortSignal,
   ): Promise<CheckResult>
@@ -81,7 +81,7 @@ const usualGuidedSteps = 400_000
 
 /** The engine of this package. */
 export const engine: Engine = {
-  models: systems,
+  models: builtInModels,
   async runCheck(request, options, onProgress, signal) {
     // Builds the model before any thread starts, so that an invalid request fails as an input error.
     const space = await spaceOf(request)
@@ -101,13 +101,13 @@ export const engine: Engine = {
 async function explore(
   space: Space,
   request: ModelRequest,
-  { workers, checkpoint, resume, maxViolations, depth, states, memoryLimit }: CheckOptions,
+  { workers, checkpoint, resume, maxViolations, depth, states, memoryLimit }: EngineOptions,
   progress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<CheckResult> {
   // A user's code may loop forever. In a worker thread, a second Ctrl-C still ends it.
   const runsUserCode = request.variant !== undefined || isModelFile(request.model)
-  return check(space, {
+  return exploreSpace(space, {
     request,
     workers,
     aloneUntil,
@@ -127,7 +127,7 @@ async function explore(
 async function walks(
   space: Space,
   request: ModelRequest,
-  options: CheckOptions,
+  options: EngineOptions,
   onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<CheckResult> {

@@ -23,7 +23,10 @@ const initialCapacity = 100_000
  * are violations. Throws an Error for options that don't go together, and for a checkpoint of another model or other
  * bounds. With a `Space`, this thread is the first worker. With a source (a module that builds one), it only coordinates.
  */
-export async function check(given: Space | SpaceSource, options: ExploreOptions): Promise<CheckResult> {
+export async function exploreSpace(
+  given: Space | SpaceSource,
+  options: ExploreOptions,
+): Promise<CheckResult> {
   const { workers = 1, aloneUntil = 0 } = options
   const exploresInThisThread = !('module' in given || options.onlyCoordinates)
   const source = 'module' in given ? given : options.source

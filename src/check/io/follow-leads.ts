@@ -4,19 +4,19 @@
  * usually shows only with a further server and a further failover.
  */
 import { boundsToWalk, featuresToAdd, testsMoreThan } from '../larger-bounds/demanded-bounds.js'
-import { cornersAround, moved } from '../larger-bounds/model-plans.js'
+import { cornersAround, moved } from '../larger-bounds/search-ranges.js'
 import { guidedSteps, isDifferent, type ModelSearch } from '../larger-bounds/model-search.js'
 import {
   firstStates,
   isBroken,
   maxServers,
-  type Outcome,
+  type ProbeResult,
   type Probe,
   serversIn,
   someWalks,
 } from '../larger-bounds/probe.js'
 import { type Bounds, countChanges, raiseToDefaults } from '../larger-bounds/raise-bounds.js'
-import { type Pool, probeAll } from './run-probes.js'
+import { type ProbePool, probeAll } from './run-probes.js'
 import { shrinkDifference } from './smallest-bounds.js'
 
 /** The state limits of a run with a feature that exercises the variant, near a lead, and at the bounds of a known bug. */
@@ -31,7 +31,7 @@ export class Leads {
 
   constructor(
     private readonly search: ModelSearch,
-    private readonly pool: Pool,
+    private readonly pool: ProbePool,
   ) {
     const { run, corners, plan, scope } = search
     this.isUnexercised =
@@ -78,7 +78,7 @@ export class Leads {
     const { search } = this
     const { model, result } = search.run
     const known = [result.covered, ...search.reliedOn]
-    const isNeeded = ({ covered }: Outcome) =>
+    const isNeeded = ({ covered }: ProbeResult) =>
       testsMoreThan(covered, known) || (covered.exercised === true && !known.some((each) => each.exercised))
     const needed = search.features.filter((bounds) => search.outcomesAt(bounds).some(isNeeded))
     return needed.slice(0, maxFeatures).flatMap((feature) => {
@@ -138,13 +138,13 @@ export class Leads {
     }
   }
 
-  private async follow(probes: readonly Probe[]): Promise<readonly Outcome[]> {
+  private async follow(probes: readonly Probe[]): Promise<readonly ProbeResult[]> {
     const outcomes = await this.take(probes)
     for (const each of outcomes) this.search.ofLeads.add(each)
     return outcomes
   }
 
-  private async take(probes: readonly Probe[]): Promise<readonly Outcome[]> {
+  private async take(probes: readonly Probe[]): Promise<readonly ProbeResult[]> {
     const outcomes = this.isOver ? [] : await probeAll(this.search.run, probes, this.pool)
     this.search.outcomes.push(...outcomes)
     return outcomes

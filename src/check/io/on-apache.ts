@@ -5,13 +5,13 @@
 import { apacheBehaviour, repairsOffInBase } from '../../../spec/variants/apache.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckResult } from '../engine/check-result.js'
-import { rangesAround } from '../larger-bounds/model-plans.js'
+import { rangesAround } from '../larger-bounds/search-ranges.js'
 import { isBroken, type Probe, type Subject } from '../larger-bounds/probe.js'
 import { namesServers } from '../upgrade/upgrade-trials.js'
-import { type Pool, probeAll } from './run-probes.js'
+import { type ProbePool, probeAll } from './run-probes.js'
 import { resultOf } from './run-trials.js'
 import { besideSpec } from './beside-spec.js'
-import type { CheckOptions, Engine } from './engine.js'
+import type { EngineOptions, Engine } from './engine.js'
 import { type Counterexample, type ModelRequest, nothingBroken } from '../model/counterexample.js'
 import { keyOf } from '../model/findings.js'
 import { changedMachines } from '../model/model-options.js'
@@ -33,7 +33,7 @@ export type ApacheResult =
 
 export interface ApacheCheck {
   readonly on: Engine
-  readonly options: CheckOptions
+  readonly options: EngineOptions
   /** Whether bounds beyond the variant's own are searched too. */
   readonly beyond: boolean
   readonly onRun: (request: ModelRequest) => void
@@ -89,7 +89,7 @@ export async function checkOnApache(
   const request = own.find(({ model }) => model === 'ensemble')
   if (request && beyond && isOpen()) {
     const subject = { request, model: on.models.find(({ name }) => name === request.model)! }
-    const pool: Pool = {
+    const pool: ProbePool = {
       on: besideSpec(on),
       workers: options.workers,
       signal,

@@ -3,7 +3,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { CompleteRun } from '../larger-bounds/probe.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
-import type { CheckOptions } from './engine.js'
+import type { EngineOptions } from './engine.js'
 
 export interface PlannedCheck {
   /** The models to check, each with its bounds: limits such as the number of servers or crashes. */
@@ -11,7 +11,7 @@ export interface PlannedCheck {
   /** Further models, checked if the variant passes `requests`. They are not tried at larger bounds. */
   readonly remaining?: readonly ModelRequest[]
   readonly variant?: Variant
-  readonly options: CheckOptions
+  readonly options: EngineOptions
   /** The time limit of `--raise-bounds`; absent without it. */
   readonly minutes?: number
   /** Whether a variant is also tried at larger bounds. */

@@ -5,16 +5,16 @@ import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import { loadModel, loadProcedure } from './model-file.js'
-import { spaceOfModel } from '../systems/recipes/recipe-space.js'
+import { spaceOfModel } from '../models/recipes/recipe-space.js'
 import type { Space, SpaceSource } from '../model/space.js'
 import { keyOfBounds, withoutBudgets } from '../larger-bounds/raise-bounds.js'
 import type { ModelOption } from '../model/model-options.js'
 import { NetworkSpace } from '../spaces/network-space.js'
 import { recordBuilding, restartRecording } from './recorded-blocks.js'
 import { loadVariant } from './variant-file.js'
-import { forGoal } from '../systems/variant-checks.js'
-import { systemNamed } from '../systems/systems-table.js'
-import { spaceOrFailedStart } from '../systems/failed-start.js'
+import { forGoal } from '../models/variant-checks.js'
+import { findModel } from '../models/built-in-models.js'
+import { spaceOrFailedStart } from '../models/failed-start.js'
 
 /** Throws an {@link InputError} for an unknown model or bound, or an invalid file. */
 export async function spaceOf(argument: unknown): Promise<Space> {
@@ -25,30 +25,30 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     if (isProcedureFile(request.model)) return loadProcedure(request)
     return spaceOfModel(await loadModel(request))
   }
-  const system = systemNamed(request.model)
-  if (system === undefined) throw new InputError(`there is no model ${request.model}`)
+  const model = findModel(request.model)
+  if (model === undefined) throw new InputError(`there is no model ${request.model}`)
   const known = [
-    ...Object.keys(system.bounds),
-    ...(system.mixes ? ['upgrade', 'partial'] : []),
-    ...(system.undoesRepairs ? ['without'] : []),
+    ...Object.keys(model.bounds),
+    ...(model.mixes ? ['upgrade', 'partial'] : []),
+    ...(model.undoesRepairs ? ['without'] : []),
   ]
   const { goal, ...bounds } = request.bounds
   const odd = Object.keys(bounds).find((name) => !known.includes(name))
   if (odd !== undefined)
     throw new InputError(
-      `the model ${system.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
+      `the model ${model.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
     )
   if (bounds['upgrade']) recordBuilding()
   const variant = overKnownBugs(
     await loadRequestedVariant(request),
     String(bounds['without'] ?? '').split(','),
   )
-  if (variant?.quorums !== undefined && system.onlyMajorities)
+  if (variant?.quorums !== undefined && model.onlyMajorities)
     throw new InputError(
-      `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
+      `in the model ${model.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
     )
-  const space = spaceOrFailedStart(system.name, () => system.make(bounds, forGoal(variant, goal)))
-  if (space instanceof NetworkSpace) space.family = findFamily(system, request)
+  const space = spaceOrFailedStart(model.name, () => model.make(bounds, forGoal(variant, goal)))
+  if (space instanceof NetworkSpace) space.family = findFamily(model, request)
   if (bounds['upgrade'] && space.plain.coverage) space.plain.coverage.blocks = restartRecording()
   return space
 }

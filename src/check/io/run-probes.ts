@@ -5,8 +5,8 @@
 import type { CheckResult } from '../engine/check-result.js'
 import { isWithin as isUsedWithin, type Used } from '../engine/sweep-goals.js'
 import { usualDepth } from '../engine/walker.js'
-import { planOf } from '../larger-bounds/model-plans.js'
-import { isBroken, type Outcome, type Probe, type Subject } from '../larger-bounds/probe.js'
+import { searchRangesOf } from '../larger-bounds/search-ranges.js'
+import { isBroken, type ProbeResult, type Probe, type Subject } from '../larger-bounds/probe.js'
 import {
   type Bounds,
   boundsAbove,
@@ -18,10 +18,10 @@ import {
   withoutReductions,
 } from '../larger-bounds/raise-bounds.js'
 import { InputError } from '../model/input-error.js'
-import { uncounted } from '../systems/budget.js'
+import { uncounted } from '../models/budget.js'
 import { type Engine, oneThread } from './engine.js'
 
-export interface Pool<Of extends Task = Task> {
+export interface ProbePool<Of extends ProbeTask = ProbeTask> {
   readonly on: Engine
   readonly workers: number
   readonly signal: AbortSignal
@@ -29,21 +29,21 @@ export interface Pool<Of extends Task = Task> {
   readonly onProbe?: (task: Of, share: number) => void
 }
 
-export interface Task {
+export interface ProbeTask {
   readonly subject: Subject
   readonly probe: Probe
 }
 
 /** Returns the outcomes of each task that counts. */
-export async function runProbes<Of extends Task>(
+export async function runProbes<Of extends ProbeTask>(
   tasks: readonly Of[],
-  { on, workers, signal, onProbe }: Pool<Of>,
-): Promise<ReadonlyMap<Of, readonly Outcome[]>> {
+  { on, workers, signal, onProbe }: ProbePool<Of>,
+): Promise<ReadonlyMap<Of, readonly ProbeResult[]>> {
   // Probes that can share memo tables form a lane, which stays on one thread.
   const byFamily = new Map<string, Of[]>()
   for (const task of tasks) byFamily.set(familyOf(task), [...(byFamily.get(familyOf(task)) ?? []), task])
   const lanes = [...byFamily.values()].map((members) => ({ members, stop: new AbortController() }))
-  const done = new Map<Of, readonly Outcome[]>()
+  const done = new Map<Of, readonly ProbeResult[]>()
   const waiting = lanes.entries()
 
   async function work(): Promise<void> {
@@ -73,13 +73,13 @@ export async function runProbes<Of extends Task>(
 export async function probeAll(
   subject: Subject,
   probes: readonly Probe[],
-  pool: Pool,
-): Promise<readonly Outcome[]> {
+  pool: ProbePool,
+): Promise<readonly ProbeResult[]> {
   const tasks = probes.map((probe) => ({ subject, probe }))
   return [...(await runProbes(tasks, pool)).values()].flat()
 }
 
-function familyOf({ subject: { request, model }, probe }: Task): string {
+function familyOf({ subject: { request, model }, probe }: ProbeTask): string {
   const bounds = probe.method === 'walks' ? withoutReductions(probe.bounds, model) : probe.bounds
   return `${request.model} ${keyOfBounds(withoutBudgets(bounds, model))}`
 }
@@ -94,12 +94,12 @@ class Prober {
     private readonly signal: AbortSignal,
   ) {}
 
-  async take(probe: Probe): Promise<readonly Outcome[]> {
+  async take(probe: Probe): Promise<readonly ProbeResult[]> {
     const outcomes = await this.run(probe)
     return outcomes.map((outcome) => ({ ...outcome, method: probe.method }))
   }
 
-  private async run(probe: Probe): Promise<readonly Outcome[]> {
+  private async run(probe: Probe): Promise<readonly ProbeResult[]> {
     switch (probe.method) {
       case 'walks':
         return this.walk(probe)
@@ -141,7 +141,7 @@ class Prober {
     ]
   }
 
-  private async explore(bounds: Bounds, states?: number): Promise<Outcome> {
+  private async explore(bounds: Bounds, states?: number): Promise<ProbeResult> {
     const run = (at: Bounds): Promise<CheckResult> =>
       this.on.runCheck(
         { ...this.subject.request, bounds: at },
@@ -173,12 +173,18 @@ class Prober {
 
   /** The steps of a lagging learner and of `--no-messages` depend on what is left, and a variant's own goal may. */
   private canSweep({ lagging, messages, goal, static: isStatic }: Bounds): boolean {
-    return planOf(this.subject.model).isSwept === true && !lagging && messages !== false && !goal && !isStatic
+    return (
+      searchRangesOf(this.subject.model).isSwept === true &&
+      !lagging &&
+      messages !== false &&
+      !goal &&
+      !isStatic
+    )
   }
 
-  private async sweep(range: Probe & { method: 'range' }): Promise<readonly Outcome[]> {
+  private async sweep(range: Probe & { method: 'range' }): Promise<readonly ProbeResult[]> {
     const { request, model } = this.subject
-    const names = Object.keys(planOf(model).ranges!)
+    const names = Object.keys(searchRangesOf(model).ranges!)
     const usedIn = (bounds: Bounds): Used => names.map((name) => Number(bounds[name]))
     const boundsOf = (used: Used): Bounds => ({
       ...range.bounds,
@@ -192,7 +198,7 @@ class Prober {
     // Plain runs can name a function that never returns, and cope with a refused symmetry.
     if (swept === undefined) return this.signal.aborted ? [] : this.exploreRange(range)
     const { complete, suspect, difference, covered } = swept
-    const outcomeAt = (used: Used, states: number): Outcome => {
+    const outcomeAt = (used: Used, states: number): ProbeResult => {
       const differs = difference !== null && isUsedWithin(difference, used)
       const own = covered.exercised && !differs ? { ...covered, exercised: false } : covered
       return {
@@ -223,8 +229,8 @@ class Prober {
     bounds: from,
     to,
     states,
-  }: Probe & { method: 'range' }): Promise<readonly Outcome[]> {
-    const [first, ...others] = Object.keys(planOf(this.subject.model).ranges!)
+  }: Probe & { method: 'range' }): Promise<readonly ProbeResult[]> {
+    const [first, ...others] = Object.keys(searchRangesOf(this.subject.model).ranges!)
     const valuesOf = (name: string): number[] => {
       const values = Array.from(
         { length: Number(to[name]) - Number(from[name]) + 1 },
@@ -236,7 +242,7 @@ class Prober {
       (all, name) => all.flatMap((bounds) => valuesOf(name).map((value) => ({ ...bounds, [name]: value }))),
       [from],
     )
-    const outcomes: Outcome[] = []
+    const outcomes: ProbeResult[] = []
     for (const bounds of combinations) {
       if (this.signal.aborted || outcomes.some(isBroken)) break
       if (!isDecided(bounds, outcomes)) outcomes.push(await this.explore(bounds, states))
@@ -249,8 +255,8 @@ class Prober {
     next,
     states,
     goesOn,
-  }: Probe & { method: 'climb' }): Promise<readonly Outcome[]> {
-    const outcomes: Outcome[] = []
+  }: Probe & { method: 'climb' }): Promise<readonly ProbeResult[]> {
+    const outcomes: ProbeResult[] = []
     const queue = next.map((bounds) => ({ bounds, statesBelow: 0 }))
     let left = states
     for (const { bounds, statesBelow } of queue) {
@@ -271,5 +277,5 @@ class Prober {
 }
 
 /** Whether some bounds need no run after these: a complete one includes them, or smaller ones didn't fit. */
-const isDecided = (bounds: Bounds, runs: readonly Outcome[]): boolean =>
+const isDecided = (bounds: Bounds, runs: readonly ProbeResult[]): boolean =>
   runs.some((run) => (run.complete ? isIncluded(bounds, run.bounds) : isIncluded(run.bounds, bounds)))

@@ -1,8 +1,8 @@
 /** Runs the trials of `check --upgrade` with one rollout. Consecutive probes share the pool; a complete run uses all threads itself. */
 import type { CheckResult } from '../engine/check-result.js'
 import { verdictOf } from '../engine/verdict.js'
-import { rangesAround } from '../larger-bounds/model-plans.js'
-import { firstStates, type Outcome, type Probe, statesFor } from '../larger-bounds/probe.js'
+import { rangesAround } from '../larger-bounds/search-ranges.js'
+import { firstStates, type ProbeResult, type Probe, statesFor } from '../larger-bounds/probe.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
 import { describeRequest } from '../report/bounds-in-words.js'
@@ -10,12 +10,12 @@ import type { ProgressLine } from '../report/progress-line.js'
 import type { Rollout } from '../upgrade/rollout.js'
 import type { MixedRun } from '../upgrade/upgrade-advice.js'
 import { type Trial, withBounds, withRollout } from '../upgrade/upgrade-trials.js'
-import { type CheckOptions, type Engine, unknownCounts } from './engine.js'
+import { type EngineOptions, type Engine, unknownCounts } from './engine.js'
 import { runProbes } from './run-probes.js'
 
 interface TrialOptions {
   readonly on: Engine
-  readonly options: CheckOptions
+  readonly options: EngineOptions
   readonly signal: AbortSignal
   /** Shows the progress under this name. */
   readonly line: ProgressLine
@@ -114,7 +114,7 @@ const unfinished: CheckResult = {
 }
 
 /** A probe that ends at its limit has found nothing. One that meets a violation of the unchanged spec stays unfinished. */
-export function resultOf({ result, broken, complete, covered, states }: Outcome): CheckResult {
+export function resultOf({ result, broken, complete, covered, states }: ProbeResult): CheckResult {
   const violations = broken ? [broken] : []
   const verdict = broken || complete ? verdictOf(violations, complete, covered) : 'found nothing'
   if (result !== undefined) return result.inSpec ? result : { ...result, verdict }

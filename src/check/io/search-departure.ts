@@ -4,7 +4,7 @@
  */
 import { amount } from '../../base/text/format-numbers.js'
 import type { Progress } from '../engine/check-result.js'
-import { cornersAround, moved, planOf } from '../larger-bounds/model-plans.js'
+import { cornersAround, moved, searchRangesOf } from '../larger-bounds/search-ranges.js'
 import { ModelSearch } from '../larger-bounds/model-search.js'
 import {
   type CompleteRun,
@@ -20,8 +20,8 @@ import {
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { formatStates, refinementRule, refinements, type ProofComparison } from '../proof/within-proof.js'
 import { replay } from '../replay/replay-counterexample.js'
-import type { CheckOptions, Engine } from './engine.js'
-import { type Pool, probeAll } from './run-probes.js'
+import type { EngineOptions, Engine } from './engine.js'
+import { type ProbePool, probeAll } from './run-probes.js'
 import { Search } from './search-models.js'
 import { flagsToRepeat, shrinkViolation } from './smallest-bounds.js'
 
@@ -30,7 +30,7 @@ export interface DepartureSearch {
   readonly isThorough: boolean
   /** Whether to search corners too: bounds that are large in one dimension and tiny in the others. */
   readonly hasCorners: boolean
-  readonly options: CheckOptions
+  readonly options: EngineOptions
   readonly signal: AbortSignal
   readonly onProgress: (progress: Progress) => void
   /** Called with the part of the comparison that runs now. */
@@ -51,10 +51,10 @@ const refined = (request: ModelRequest): ModelRequest => ({
 /** Compares small bounds that include a failover, where most unsafe changes leave the proof. Returns a departure, if it finds one. */
 export async function findDepartureInFailover(
   { request, model }: Run,
-  pool: Pool,
+  pool: ProbePool,
 ): Promise<ProofComparison | undefined> {
   const subject = { request: refined(request), model }
-  const probes = (planOf(model).failovers ?? [])
+  const probes = (searchRangesOf(model).failovers ?? [])
     .map((bounds) => firstStates(moved(request.bounds, bounds, model), maxFailoverStates))
     // Quorums may fix a larger number of servers, whose failovers are no longer small.
     .filter(({ bounds }) => serversIn(bounds) < maxServers)
@@ -81,7 +81,7 @@ export async function searchDeparture(
 
 async function sample(
   subject: Subject,
-  pool: Pool,
+  pool: ProbePool,
   { hasCorners }: DepartureSearch,
 ): Promise<ProofComparison> {
   const { request, model } = subject
@@ -106,7 +106,7 @@ async function sample(
   return { verdict: 'within', says: `in ${states}${beyond}` }
 }
 
-async function searchAll(run: Run, pool: Pool, search: DepartureSearch): Promise<ProofComparison> {
+async function searchAll(run: Run, pool: ProbePool, search: DepartureSearch): Promise<ProofComparison> {
   const { options, signal, onProgress, onProbe } = search
   const result = await pool.on.runCheck(run.request, { ...options, maxViolations: 1 }, onProgress, signal)
   if (result.violations[0] !== undefined) return departed(result.violations[0], '')

@@ -7,20 +7,20 @@ import type { CoverageSummary } from '../coverage/coverage.js'
 import type { ModelSearch } from '../larger-bounds/model-search.js'
 import { type CompleteRun, isBroken, type Probe } from '../larger-bounds/probe.js'
 import { type Bounds, flagsBeyond } from '../larger-bounds/raise-bounds.js'
-import type { Difference, LargerBoundsResult } from '../larger-bounds/reached-bounds.js'
+import type { DifferenceSearch, LargerBoundsResult } from '../larger-bounds/reached-bounds.js'
 import { summarize } from '../larger-bounds/summarize-search.js'
 import { Leads } from './follow-leads.js'
-import { type Pool, runProbes, type Task } from './run-probes.js'
+import { type ProbePool, runProbes, type ProbeTask } from './run-probes.js'
 import { flagsToRepeat, shrinkDifference, shrinkViolation } from './smallest-bounds.js'
 
-export interface SearchOptions extends Omit<Pool, 'onProbe'> {
+export interface SearchOptions extends Omit<ProbePool, 'onProbe'> {
   /** Bounds at which a run leaves the proof. The second call of a search may compare more than the first. */
   readonly findDeparture?: (run: CompleteRun, scope: 'failover' | 'corners') => Promise<Bounds | undefined>
   /** Called with a model, and what the search does there now. */
   readonly say?: (model: string, doing: string) => void
 }
 
-export interface SearchResult extends Partial<Difference> {
+export interface SearchResult extends Partial<DifferenceSearch> {
   readonly ahead: LargerBoundsResult
   /** The coverage of all runs at larger bounds. */
   readonly covered: CoverageSummary
@@ -97,8 +97,8 @@ export class Search {
       model.outcomes.push(...outcomes)
   }
 
-  private poolFor(name: string): Pool {
-    const onProbe = ({ subject: { request }, probe }: Task, share: number) => {
+  private poolFor(name: string): ProbePool {
+    const onProbe = ({ subject: { request }, probe }: ProbeTask, share: number) => {
       const place =
         probe.method === 'range'
           ? `all small bounds of ${probe.bounds['servers']} servers`

@@ -3,7 +3,7 @@ import { isDifferent } from '../larger-bounds/model-search.js'
 import {
   firstStates,
   maxServers,
-  type Outcome,
+  type ProbeResult,
   type Probe,
   scaledWalks,
   serversIn,
@@ -19,18 +19,22 @@ import {
   withoutReductions,
 } from '../larger-bounds/raise-bounds.js'
 import { replay } from '../replay/replay-counterexample.js'
-import { type Pool, probeAll } from './run-probes.js'
+import { type ProbePool, probeAll } from './run-probes.js'
 
 /** The state limit of a probe here, unless the original probe needed more. */
 const quickStates = 25_000
 
 /** Prefers a breadth-first search to walks, for a shortest path. */
-export async function shrinkViolation(subject: Subject, found: Outcome, pool: Pool): Promise<Outcome> {
+export async function shrinkViolation(
+  subject: Subject,
+  found: ProbeResult,
+  pool: ProbePool,
+): Promise<ProbeResult> {
   // Smaller bounds would need almost as many states, so the user would wait for the verdict several times.
   if (found.states > 2 * statesFor({})) return found
-  const isError = ({ broken }: Outcome) => broken?.violation.kind === 'error'
-  const reproduces = (outcome: Outcome) => outcome.broken !== null && isError(outcome) === isError(found)
-  const preferSearch = async (outcome: Outcome): Promise<Outcome> => {
+  const isError = ({ broken }: ProbeResult) => broken?.violation.kind === 'error'
+  const reproduces = (outcome: ProbeResult) => outcome.broken !== null && isError(outcome) === isError(found)
+  const preferSearch = async (outcome: ProbeResult): Promise<ProbeResult> => {
     if (outcome.walks === 0 || serversIn(outcome.bounds) > maxServers) return outcome
     const probe = firstStates(await boundsOfPath(subject, outcome, pool), quickStates)
     return (await probeAll(subject, [probe], pool)).find(reproduces) ?? outcome
@@ -41,18 +45,21 @@ export async function shrinkViolation(subject: Subject, found: Outcome, pool: Po
 }
 
 /** Shrinks the bounds at which the variant behaves differently from the spec. */
-export const shrinkDifference = (subject: Subject, found: Outcome, pool: Pool): Promise<Outcome> =>
-  shrink(subject, found, isDifferent, pool)
+export const shrinkDifference = (
+  subject: Subject,
+  found: ProbeResult,
+  pool: ProbePool,
+): Promise<ProbeResult> => shrink(subject, found, isDifferent, pool)
 
 /** The flags that repeat a violation, when they are added to the command. */
-export const flagsToRepeat = ({ request }: Subject, { broken, walks, guided }: Outcome): string =>
+export const flagsToRepeat = ({ request }: Subject, { broken, walks, guided }: ProbeResult): string =>
   `${flagsBeyond(broken!.request.bounds, request.bounds)}${walks > 0 ? ' --walk' : ''}${guided ? ' --guided' : ''}`
 
 /** The lowest bounds, down to the variant's own, in which a violation's path can be taken. */
 async function boundsOfPath(
   { request, model }: Subject,
-  { bounds, broken }: Outcome,
-  { on }: Pool,
+  { bounds, broken }: ProbeResult,
+  { on }: ProbePool,
 ): Promise<Bounds> {
   if (broken?.violation.kind !== 'invariant') return bounds
   const fits = async (lower: Bounds) => {
@@ -72,10 +79,10 @@ async function boundsOfPath(
 /** Greedily moves each bound towards the variant's own while the outcome reproduces. Lowering comes first: it makes the rest cheap. */
 async function shrink(
   subject: Subject,
-  found: Outcome,
-  reproduces: (outcome: Outcome) => boolean,
-  pool: Pool,
-): Promise<Outcome> {
+  found: ProbeResult,
+  reproduces: (outcome: ProbeResult) => boolean,
+  pool: ProbePool,
+): Promise<ProbeResult> {
   const own = subject.request.bounds
   const all = Object.entries(own)
   const below = all.filter(([name, value]) => found.bounds[name]! < value)
@@ -97,7 +104,7 @@ async function shrink(
 }
 
 /** A probe of the same kind at other bounds, with twice the effort. */
-function probeLike({ states, walks, guided = false }: Outcome, bounds: Bounds): Probe {
+function probeLike({ states, walks, guided = false }: ProbeResult, bounds: Bounds): Probe {
   if (walks === 0) return firstStates(bounds, Math.min(statesFor(bounds), Math.max(quickStates, 2 * states)))
   return {
     method: 'walks',

@@ -2,7 +2,7 @@
 import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
-import { planOf } from './model-plans.js'
+import { searchRangesOf } from './search-ranges.js'
 import { type Bounds, boundsAbove, leftOut, type RaisedBounds } from './raise-bounds.js'
 
 type Model = Pick<ModelOption, 'bounds'>
@@ -81,7 +81,7 @@ export function featuresToAdd(
   model: Pick<ModelOption, 'name' | 'bounds'>,
 ): readonly Bounds[] {
   const off = leftOut(bounds, model).filter((name) =>
-    planOf(model).corners?.some((corner) => !(name in corner.bounds)),
+    searchRangesOf(model).corners?.some((corner) => !(name in corner.bounds)),
   )
   return boundsAbove(bounds, model).flatMap((larger) => (off.includes(larger.raised) ? [larger.bounds] : []))
 }

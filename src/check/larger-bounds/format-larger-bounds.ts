@@ -1,12 +1,12 @@
 /** Formats the rows of the model checker's summary about larger bounds: which were searched, their results, and which to try next. */
 import { amount, duration } from '../../base/text/format-numbers.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import { plans } from './model-plans.js'
+import { searchRanges } from './search-ranges.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
 import type {
   LargerBoundsResult,
   BoundsAdvice,
-  Difference,
+  DifferenceSearch,
   EstimatedBounds,
   ExploredCorner,
 } from './reached-bounds.js'
@@ -59,7 +59,7 @@ const flagsOfAll = (all: readonly Bounds[], from: Bounds): string =>
 
 /** The row `try`, for a user's variant that behaved like the spec: the bounds at which the two differ. */
 export function formatDifference(
-  { exercise, tried }: Difference,
+  { exercise, tried }: DifferenceSearch,
   from: Bounds,
   hint = hintFrom(from),
 ): string {
@@ -76,7 +76,7 @@ export function cornerTable(
   { model, bounds: own }: ModelRequest,
 ): readonly (readonly string[])[] {
   if (explored.length === 0) return []
-  const all = plans[model]!.corners!
+  const all = searchRanges[model]!.corners!
   const names = Object.keys(all[0]!.bounds).filter((name) => all.every(({ bounds }) => name in bounds))
   const rows = explored.map((corner) => {
     const { bounds } = corner
@@ -106,7 +106,7 @@ function formatCorner({ complete, states, walks, guidedSteps, differs, violates 
 /** The row `small`: the largest small corners, by their number of servers. */
 export function formatSmallCorners({ small }: Pick<LargerBoundsResult, 'small'>, model: string): Rows {
   if (small.length === 0) return []
-  const names = Object.keys(plans[model]!.ranges!)
+  const names = Object.keys(searchRanges[model]!.ranges!)
   const lists = [...new Set(small.map(({ servers }) => servers))].map((size) => {
     const ofSize = small.filter(({ servers }) => servers === size)
     return `with ${size} servers ${ofSize.map((bounds) => names.map((name) => bounds[name]).join('/')).join(', ')}`

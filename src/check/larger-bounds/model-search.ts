@@ -1,5 +1,5 @@
 /**
- * The search of one model at larger bounds: what its probes have shown so far, and the probes of each stage. `model-plans.ts` has
+ * The search of one model at larger bounds: what its probes have shown so far, and the probes of each stage. `search-ranges.ts` has
  * the data, and `io/search-models.ts` takes the stages. The "next bounds" are a variant's own with one or all of them raised a little.
  */
 import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
@@ -12,7 +12,14 @@ import {
   hasUnexercisedPart,
   shareOfChange,
 } from './demanded-bounds.js'
-import { type Corner, cornersAround, type ModelPlan, moved, planOf, rangesAround } from './model-plans.js'
+import {
+  type Corner,
+  cornersAround,
+  type SearchRanges,
+  moved,
+  searchRangesOf,
+  rangesAround,
+} from './search-ranges.js'
 import {
   type CompleteRun,
   fewWalks,
@@ -20,7 +27,7 @@ import {
   isBroken,
   manyWalks,
   maxServers,
-  type Outcome,
+  type ProbeResult,
   type Probe,
   scaledWalks,
   serversIn,
@@ -44,14 +51,14 @@ export const guidedSteps = { short: 4000, twoServers: 20_000, deep: 40_000, unex
 /** The state limit for the ranges with one further feature, such as an observer or a disk error. */
 const statesWithFeature = 5000
 
-export const isDifferent = ({ covered }: Outcome): boolean =>
+export const isDifferent = ({ covered }: ProbeResult): boolean =>
   covered.exercised === true && isExercised(covered)
 
 export class ModelSearch {
-  readonly outcomes: Outcome[] = []
+  readonly outcomes: ProbeResult[] = []
   /** Those that have followed a lead. What they exercise doesn't reduce the effort of the last stage. */
-  readonly ofLeads = new Set<Outcome>()
-  readonly plan: ModelPlan
+  readonly ofLeads = new Set<ProbeResult>()
+  readonly plan: SearchRanges
   readonly corners: readonly Corner[]
   readonly next: readonly Bounds[]
   /** The bounds with one more feature, if a part of the change is not exercised. */
@@ -59,14 +66,14 @@ export class ModelSearch {
   /** The limit of steps for each probe by walks. 0 if the model gets none. */
   readonly walkSteps: number
   /** The smallest bounds that exercise a variant whose own bounds don't. */
-  nearest: Outcome | undefined
+  nearest: ProbeResult | undefined
 
   constructor(
     readonly run: CompleteRun,
     readonly scope: SearchScope = {},
   ) {
     const { request, model, result } = run
-    this.plan = planOf(model)
+    this.plan = searchRangesOf(model)
     // A variant's own goal may need the writes or servers that the corners leave out.
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = scope.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
@@ -200,7 +207,7 @@ export class ModelSearch {
     return [{ method: 'walks', bounds, walks: steps / usualDepth, guided: true, maxSteps }]
   }
 
-  get violation(): Outcome | undefined {
+  get violation(): ProbeResult | undefined {
     return this.outcomes.find(isBroken)
   }
 
@@ -219,9 +226,9 @@ export class ModelSearch {
   }
 
   /** The outcome that is closest to the variant's own bounds, among those that exercise it. */
-  findDifference(): Outcome | undefined {
+  findDifference(): ProbeResult | undefined {
     const differing = this.outcomes.filter(isDifferent)
-    const isNear = ({ bounds, method, states }: Outcome) =>
+    const isNear = ({ bounds, method, states }: ProbeResult) =>
       method !== 'range' && !this.isCorner(bounds) && states <= statesFor({})
     return differing.find(isNear) ?? differing[0]
   }
@@ -258,7 +265,7 @@ export class ModelSearch {
     return this.corners.some((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
   }
 
-  outcomesAt(bounds: Bounds): readonly Outcome[] {
+  outcomesAt(bounds: Bounds): readonly ProbeResult[] {
     const key = keyOfBounds(bounds)
     return this.outcomes.filter((each) => keyOfBounds(each.bounds) === key)
   }

@@ -44,7 +44,7 @@ export type Probe = { readonly bounds: Bounds } &
   )
 
 /** What a probe has shown at one set of bounds. */
-export interface Outcome {
+export interface ProbeResult {
   readonly bounds: Bounds
   readonly method: Probe['method']
   /** Distinct states, or walks. The other is 0. */
@@ -61,7 +61,7 @@ export interface Outcome {
   readonly result?: CheckResult
 }
 
-export const isBroken = ({ broken }: Outcome): boolean => broken !== null
+export const isBroken = ({ broken }: ProbeResult): boolean => broken !== null
 
 export const serversIn = ({ servers = 0 }: Bounds): number => Number(servers)
 
@@ -85,7 +85,7 @@ export const firstStates = (bounds: Bounds, states = statesFor(bounds)): Probe =
 })
 
 /** The completely explored bounds that no others include. */
-export function findLargest(outcomes: readonly Outcome[]): readonly Bounds[] {
+export function findLargest(outcomes: readonly ProbeResult[]): readonly Bounds[] {
   const all = outcomes.flatMap(({ complete, broken, bounds }) => (complete && !broken ? [bounds] : []))
   const isCovered = (at: number, by: Bounds, other: number) =>
     isIncluded(all[at]!, by) && (other < at || !isIncluded(by, all[at]!))

@@ -58,7 +58,7 @@ export interface LargerBoundsResult {
 }
 
 /** If a variant behaved exactly like the spec, it is untested. This is the search for bounds at which the two differ. */
-export interface Difference {
+export interface DifferenceSearch {
   /** Bounds that exercise the variant's change; null if none were found. */
   readonly exercise: {
     readonly bounds: Bounds
@@ -69,7 +69,7 @@ export interface Difference {
 }
 
 /** All of the results above, as a run's summary includes them. */
-export interface LargerBounds extends Partial<Difference> {
+export interface LargerBounds extends Partial<DifferenceSearch> {
   readonly beyond?: BoundsAdvice
   readonly ahead?: LargerBoundsResult
   /** Bounds that the search didn't change, and why. */

@@ -1,7 +1,7 @@
 /** Sums up a model's search at larger bounds for the report, and advises on the bounds to check next. */
 import { usualDepth } from '../engine/walker.js'
 import type { ModelSearch } from './model-search.js'
-import { type CompleteRun, findLargest, isBroken, type Outcome } from './probe.js'
+import { type CompleteRun, findLargest, isBroken, type ProbeResult } from './probe.js'
 import { type Bounds, boundsAbove, isIncluded, keyOfBounds, leftOut } from './raise-bounds.js'
 import type { BoundsAdvice, ExploredCorner, LargerBounds, LargerBoundsResult } from './reached-bounds.js'
 import { growthOf } from './state-growth.js'
@@ -13,7 +13,7 @@ export function summarize(search: ModelSearch, isFinished: boolean): LargerBound
   const isProbed = (bounds: Bounds) => search.outcomesAt(bounds).length > 0
   // The ranges with a further feature count as bounds near the variant's own.
   const inRange = ['servers', ...Object.keys(plan.ranges ?? {})]
-  const isSmall = ({ method, bounds }: Outcome) =>
+  const isSmall = ({ method, bounds }: ProbeResult) =>
     method === 'range' &&
     Object.keys(bounds).every((name) => inRange.includes(name) || bounds[name] === run.request.bounds[name])
   const near = outcomes.filter((each) => each.walks === 0 && !isSmall(each) && !search.isCorner(each.bounds))
@@ -42,7 +42,7 @@ export function summarize(search: ModelSearch, isFinished: boolean): LargerBound
 
 function summarizeCorner(search: ModelSearch, bounds: Bounds): ExploredCorner {
   const outcomes = search.outcomesAt(bounds)
-  const maxOf = (count: (outcome: Outcome) => number) => Math.max(0, ...outcomes.map(count))
+  const maxOf = (count: (outcome: ProbeResult) => number) => Math.max(0, ...outcomes.map(count))
   return {
     bounds,
     complete: search.isExplored(bounds),

@@ -74,31 +74,31 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
 
 /** The model and size for a mutant that survives `usualBounds`. This size is checked first, and exhaustively. */
 interface MutantBounds {
-  readonly system: string
+  readonly model: string
   readonly bounds: Bounds
 }
 
 const whileSynchronized: MutantBounds = {
-  system: 'ensemble',
+  model: 'ensemble',
   bounds: { history: 1, epochs: 2, transactions: 2, crashes: 2 },
 }
 const cutWhileSynchronized: MutantBounds = {
-  system: 'ensemble',
+  model: 'ensemble',
   bounds: { epochs: 2, transactions: 2, crashes: 0, partitions: 2 },
 }
 const fromADirtyPast: MutantBounds = {
-  system: 'broadcast',
+  model: 'broadcast',
   bounds: { observers: 1, committed: 0, uncommitted: 1, transactions: 0 },
 }
 const cutFromAnother: MutantBounds = {
-  system: 'composed',
+  model: 'composed',
   bounds: { servers: 3, rounds: 1, transactions: 0, crashes: 0, partitions: 1 },
 }
 const aDiskFails: MutantBounds = {
-  system: 'ensemble',
+  model: 'ensemble',
   bounds: { epochs: 2, transactions: 2, crashes: 0, errors: 1 },
 }
-const laterRound: MutantBounds = { system: 'election', bounds: { servers: 3, rounds: 2, epochs: 1 } }
+const laterRound: MutantBounds = { model: 'election', bounds: { servers: 3, rounds: 2, epochs: 1 } }
 
 /** Keys are mutant ids (`machine/state.EVENT/mutation`). A trailing `*` matches any rest. */
 const far: Readonly<Record<string, MutantBounds>> = {

@@ -23,7 +23,7 @@ import type { Model } from '../model/model.js'
 import type { NetworkState } from '../model/network.js'
 import type { AnyModel } from '../model/space.js'
 import { networkModel } from '../spaces/network-model.js'
-import { machinesOf, unboundedEnsemble } from '../systems/ensemble-system.js'
+import { machinesOf, unboundedEnsemble } from '../models/ensemble-model.js'
 import {
   commandOf,
   type EnsembleAction,
@@ -41,7 +41,7 @@ interface ExecutedStep {
 }
 
 /** The outcome of a scenario. */
-export interface Outcome {
+export interface ScenarioResult {
   /** The model that allows the steps. */
   readonly model: AnyModel
   readonly processes: readonly string[]
@@ -53,7 +53,7 @@ export interface Outcome {
  * Runs a file on the spec or a variant. Throws an {@link InputError} with file and line for an invalid or impossible
  * command.
  */
-export function playEnsemble(scenario: Scenario, file: string, variant?: Variant): Outcome {
+export function playEnsemble(scenario: Scenario, file: string, variant?: Variant): ScenarioResult {
   const run = new Script(variant)
   const blocks = scenario.blocks.map(({ commands, line }) => {
     const steps = commands.flatMap((text, at) => {

@@ -1,7 +1,7 @@
 /** Chooses the runs of `zoospec check --upgrade`: the variant's own, those that a restart or a third server needs, and the corners. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { featuresToAdd } from '../larger-bounds/demanded-bounds.js'
-import { cornersAround, plans, rangesAround } from '../larger-bounds/model-plans.js'
+import { cornersAround, searchRanges, rangesAround } from '../larger-bounds/search-ranges.js'
 import { type Bounds, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -80,7 +80,7 @@ export function planTrials(
 ): readonly Trial[] {
   const keeping = (own: ModelRequest, other: ModelRequest) => withFlagged(own, other, flagged)
   const main = requests[0]!
-  const restart = raise(smallRequest(main, variant), plans[main.model]!.restart!)
+  const restart = raise(smallRequest(main, variant), searchRanges[main.model]!.restart!)
   const small = smallTrials(main, variant).map(({ request }) => request)
   const forwarding = raise(small[0]!, { forwarded: 1 })
   // One voter without faults leaves few enough states for an observer.
@@ -91,7 +91,7 @@ export function planTrials(
   const cheap = explored.filter(({ bounds }) => Number(bounds['servers']) <= 2)
   const walked = requests.map((request) => {
     const more = {
-      ...plans[request.model]?.restart,
+      ...searchRanges[request.model]?.restart,
       crashes: 2,
       transactions: 2,
       forwarded: 1,

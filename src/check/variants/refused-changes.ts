@@ -8,7 +8,7 @@ import { withOneState } from '../../core/machine/compile-steady.js'
 import { isSameValue } from '../../core/machine/same-value.js'
 import { CompileError, leavesOf } from '../../core/machine/structure.js'
 import { refuseActorFeatures } from '../../core/machine/vocabulary.js'
-import { makesRequests, misplacedRequest } from '../systems/recipes/misplaced-requests.js'
+import { makesRequests, misplacedRequest } from '../models/recipes/misplaced-requests.js'
 import { findIgnoredKeys, formatIgnoredKey } from './ignored-keys.js'
 
 /** The states of a server (ENSEMBLE-20 to 31). The models elect, connect, crash and start servers by them. */

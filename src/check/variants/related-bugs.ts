@@ -2,8 +2,8 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage, type CoverageSummary } from '../coverage/coverage.js'
 import type { Bounds } from '../larger-bounds/raise-bounds.js'
-import { defaultBounds } from '../systems/ensemble-bounds.js'
-import { machinesOf } from '../systems/ensemble-system.js'
+import { defaultBounds } from '../models/ensemble-bounds.js'
+import { machinesOf } from '../models/ensemble-model.js'
 import * as knownBugs from './known-bugs.js'
 
 const ensembleMachines = ['server', 'leader', 'follower']

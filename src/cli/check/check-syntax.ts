@@ -1,8 +1,8 @@
 /** The command line of `zoospec check`. */
 import { isProcedureFile } from '../../check/io/counterexample-files.js'
 import type { ModelOption } from '../../check/model/model-options.js'
-import { procedures } from '../../check/systems/lists/procedure-space.js'
-import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
+import { procedures } from '../../check/models/lists/procedure-space.js'
+import { ownRecipes } from '../../check/models/recipes/own-recipe.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, type Values } from '../arguments/syntax.js'
 import { partFlags } from '../part/part-flags.js'

@@ -7,7 +7,7 @@ import { type Engine, oneThread } from '../../check/io/engine.js'
 import type { ModelRequest, Violation } from '../../check/model/counterexample.js'
 import { defaultsOf } from '../../check/model/model-options.js'
 import { progressLine } from '../../check/report/progress-line.js'
-import { hintedRule } from '../../check/systems/replaced-rules.js'
+import { hintedRule } from '../../check/models/replaced-rules.js'
 import type { Output } from '../terminal/output.js'
 
 /** The verdict is known already, so these runs must stay short. */

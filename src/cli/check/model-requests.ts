@@ -26,8 +26,8 @@ import {
   runsChanged,
   runs,
 } from '../../check/model/model-options.js'
-import { procedures } from '../../check/systems/lists/procedure-space.js'
-import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
+import { procedures } from '../../check/models/lists/procedure-space.js'
+import { ownRecipes } from '../../check/models/recipes/own-recipe.js'
 import { planReplicas } from '../../check/upgrade/replicated-parts.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { knownTo, unflaggedBounds } from '../../check/variants/unflagged-bounds.js'

@@ -122,8 +122,8 @@ function openedVariant(variant: string | undefined): OpenedPage {
 async function openedModel(model: string): Promise<OpenedPage> {
   if (isModelFile(model)) return { page: `explorer.html#${named({ model })}`, recipe: model }
   // The models take long to load.
-  const { systems } = await import('../../check/systems/systems-table.js')
-  const names = systems.map(({ name }) => name)
+  const { builtInModels } = await import('../../check/models/built-in-models.js')
+  const names = builtInModels.map(({ name }) => name)
   if (!names.includes(model))
     throw new InputError(
       `there is no model ${model}${didYouMean(model, names)}; there are ${names.join(', ')}`,

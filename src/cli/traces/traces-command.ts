@@ -9,7 +9,7 @@ import { spaceOf } from '../../check/io/requested-space.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { Space } from '../../check/model/space.js'
-import { systemNamed, systems } from '../../check/systems/systems-table.js'
+import { findModel, builtInModels } from '../../check/models/built-in-models.js'
 import { coveringWalks } from '../../check/traces/covering-walks.js'
 import { itfOf } from '../../check/traces/itf-trace.js'
 import { traceOf, type TracedState } from '../../check/traces/spec-trace.js'
@@ -26,10 +26,10 @@ export const syntax = defineSyntax({
   usage: 'traces --model NAME [--count N] [--seed N] [--format itf|ndjson] [--out PATH] [--BOUND N ...]',
   about: `Writes test data for an implementation in any language. Each test is a walk through the spec: a list of events, each with the state that must follow.
 The first walks cover every kind of step that a search from the initial state finds (see --states). The other walks are random.`,
-  adviseOn: (argument) => adviseFlag(argument, systems),
-  moreHelp: (args) => formatModelHelp(args, systems),
+  adviseOn: (argument) => adviseFlag(argument, builtInModels),
+  moreHelp: (args) => formatModelHelp(args, builtInModels),
   flags: {
-    ...boundFlags(systems),
+    ...boundFlags(builtInModels),
     model: flag.required(
       flag.inputFile(
         'NAME',
@@ -93,7 +93,7 @@ export async function main(args: readonly string[], output: Output = terminal())
 
 /** The model to walk, without symmetry: a server keeps its name from step to step. */
 function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
-  const [request] = modelRequests(flags, systems, variant)
+  const [request] = modelRequests(flags, builtInModels, variant)
   if (request === undefined || isModelFile(request.model)) return request!
   // A driver (a user's program that replays these walks) knows only the events it was written for, so failovers are opt-in.
   const unwanted = flags.given.has('failovers') ? ['symmetry'] : ['symmetry', 'failovers']
@@ -105,7 +105,7 @@ function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
 
 /** Turns off the other opt-in events, unless the request sets them. The trace's header omits these defaults. */
 function withoutOptionalEvents(request: ModelRequest, variant: Variant | undefined): ModelRequest {
-  const { bounds = {} } = systemNamed(request.model) ?? {}
+  const { bounds = {} } = findModel(request.model) ?? {}
   const off = [
     'self-expiry',
     'further-samples',

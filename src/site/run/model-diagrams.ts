@@ -2,7 +2,7 @@
 import type { RecipePicture } from '../../check/model/recipe-picture.js'
 import { isValue, type ShownState } from '../../check/model/shown.js'
 import type { AnyModel } from '../../check/model/space.js'
-import type { SessionState } from '../../check/systems/session-system.js'
+import type { SessionState } from '../../check/models/session-model.js'
 import { transitionId } from '../../diagram/full/diagram-marks.js'
 
 /** A server, client or session, with its machine. */

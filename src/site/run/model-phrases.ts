@@ -6,9 +6,9 @@ import { type Acl, AddWatchMode, errorName, Perms, WatcherType } from '../../../
 import type { StepDescription } from '../../check/model/model.js'
 import type { ShownState } from '../../check/model/shown.js'
 import type { AnyModel } from '../../check/model/space.js'
-import type { SessionState } from '../../check/systems/session-system.js'
-import type { SessionAction } from '../../check/systems/session/session-steps.js'
-import { paths, type WatchAction, type WatcherAction } from '../../check/systems/watcher/watcher-steps.js'
+import type { SessionState } from '../../check/models/session-model.js'
+import type { SessionAction } from '../../check/models/session/session-steps.js'
+import { paths, type WatchAction, type WatcherAction } from '../../check/models/watcher/watcher-steps.js'
 import { formatAcl, permissionNames } from './acl-runs.js'
 import { findTaken, type TakenArrow } from './model-diagrams.js'
 

@@ -4,7 +4,7 @@ import test from 'ava'
 import { BackwardSearch, type Ints, shallowerOf } from '../../../src/check/cluster/backward-search.js'
 import { ClusterPart } from '../../../src/check/cluster/cluster-part.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 
 const thread = { heapIsFull: () => false, now: () => performance.now() }
@@ -71,7 +71,7 @@ const requests: readonly ModelRequest[] = [
 
 for (const request of requests)
   test(`${request.model} ${JSON.stringify(request.bounds)}: the same states as in one process, and the goal stays possible`, async (t) => {
-    const alone = await check(await spaceOf(request), { request })
+    const alone = await exploreSpace(await spaceOf(request), { request })
     t.is(alone.verdict, 'holds')
     for (const of of [3]) {
       const { parts, findings, levels, generated, distinct } = await together(request, of)

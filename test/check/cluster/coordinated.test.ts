@@ -3,7 +3,7 @@
 import test from 'ava'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { ClusterProcess } from '../../../src/check/io/cluster/cluster-process.js'
 import type { ProcessOptions } from '../../../src/check/io/cluster/part-tasks.js'
@@ -68,7 +68,7 @@ const summary = ({ verdict, generated, distinct, depth, levels, exhausted, cover
 })
 
 test('the result of three processes is that of one', async (t) => {
-  const alone = await check(await spaceOf(small), { request: small })
+  const alone = await exploreSpace(await spaceOf(small), { request: small })
   const { start, coordinate } = cluster(small, 3)
   const ends = [0, 1, 2].map((number) => start(number))
   const result = await coordinate()
@@ -89,7 +89,7 @@ test('the result names the excuses that a process has used', async (t) => {
 
 test('a counterexample is as short as that of one process', async (t) => {
   const request = { model: 'value', bounds: {}, variant: 'spec/variants/curator-311.ts' }
-  const alone = await check(await spaceOf(request), { request })
+  const alone = await exploreSpace(await spaceOf(request), { request })
   const { start, coordinate } = cluster(request, 2)
   void [0, 1].map((number) => start(number))
   const { verdict, violations } = await coordinate()
@@ -100,7 +100,7 @@ test('a counterexample is as short as that of one process', async (t) => {
 
 test('a process that is started again joins the run, and a lost broker costs only time', async (t) => {
   const folder = temporaryFolder(t)
-  const alone = await check(await spaceOf(small), { request: small })
+  const alone = await exploreSpace(await spaceOf(small), { request: small })
   const { broker, start, coordinate } = cluster(small, 2, { checkpoint: folder })
   const [first, others] = [new AbortController(), new AbortController()]
   const happened: string[] = []

@@ -5,7 +5,7 @@ import { sessionMachine } from '../../../spec/session/session-machine.js'
 import { patch } from '../../../spec/variants/patch.js'
 import { Coverage } from '../../../src/check/coverage/coverage.js'
 import { coveredMachine } from '../../../src/check/coverage/covered-steps.js'
-import { variantOf } from '../systems/explore-system.js'
+import { variantOf } from '../models/explore-model.js'
 
 test('a removed transition differs from the spec once its event comes', (t) => {
   const coverage = new Coverage()

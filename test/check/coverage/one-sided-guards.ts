@@ -6,8 +6,8 @@ import { type DefinedTransition, transitionsOf } from '../../../src/check/covera
 import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
 import { type BoundValues, defaultsOf } from '../../../src/check/model/model-options.js'
 import type { AnyModel, Space } from '../../../src/check/model/space.js'
-import { subsystems } from '../../../src/check/systems/subsystems.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { subsystems } from '../../../src/check/models/subsystems.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 import { withOneState } from '../../../src/core/machine/compile-steady.js'
 import { TransitionCoverage } from '../../model/support/transition-coverage.js'
@@ -77,9 +77,9 @@ const naming = (machines: readonly string[]): Variant => ({
 })
 
 async function execute({ model, bounds: given, machines, states, walks = 0 }: Run) {
-  const system = systemNamed(model)!
-  const bounds = { ...defaultsOf(system), ...given }
-  const space = system.make(bounds, machines && naming(machines))
+  const builtIn = findModel(model)!
+  const bounds = { ...defaultsOf(builtIn), ...given }
+  const space = builtIn.make(bounds, machines && naming(machines))
   if (states !== undefined)
     await exploreAlone(space, {
       request: { model, bounds },

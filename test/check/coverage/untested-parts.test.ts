@@ -7,7 +7,7 @@ import { add, bring, chain, type Change, patch, provide } from '../../../spec/va
 import { Coverage } from '../../../src/check/coverage/coverage.js'
 import { findUntested } from '../../../src/check/coverage/untested-parts.js'
 import { jointVerdicts } from '../../../src/check/engine/verdict.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { formatCovered } from '../../../src/check/report/format-covered.js'
 import { boundsOf, spaceOf } from '../verdicts/compared-models.js'
 
@@ -15,7 +15,7 @@ function checkTree(...changes: Change[]) {
   const machines = { tree: chain(...changes) }
   const variant = { id: 'strict', title: '', forbidden: [], bounds: {}, machines, replaces: ['TREE-40'] }
   const request = { model: 'tree', bounds: boundsOf('tree', { requests: 2 }) }
-  return check(spaceOf('tree', request.bounds, variant), { request })
+  return exploreSpace(spaceOf('tree', request.bounds, variant), { request })
 }
 
 const stricter = provide<typeof treeMachine>({

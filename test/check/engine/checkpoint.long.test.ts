@@ -5,23 +5,23 @@ import { fork } from 'node:child_process'
 import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { longSystem } from '../systems/long-run.js'
-import { sourceOf, type System } from '../systems/spaces.js'
+import { longModel } from '../models/long-run.js'
+import { sourceOf, type TestModel } from '../models/spaces.js'
 
 const request = requestOf('long')
-const system: System = {
-  system: 'links',
+const model: TestModel = {
+  model: 'links',
   bounds: { processes: 3, messages: 0, crashes: 2, cuts: 0, opens: 2 },
 }
 
 test('a run that continues from its checkpoint counts what an uninterrupted one does', async (t) => {
-  const whole = await check(sourceOf(system), { request })
+  const whole = await exploreSpace(sourceOf(model), { request })
   for (const workers of [1, 2]) {
     const directory = temporaryFolder(t)
     const controller = new AbortController()
-    const cut = await check(sourceOf(system), {
+    const cut = await exploreSpace(sourceOf(model), {
       request,
       workers,
       checkpoint: { directory, every: 0.02 },
@@ -33,7 +33,7 @@ test('a run that continues from its checkpoint counts what an uninterrupted one 
     t.is(cut.verdict, 'unfinished')
     t.is(cut.stopped, 'interrupted')
     t.true(cut.distinct < whole.distinct)
-    const resumed = await check(sourceOf(system), {
+    const resumed = await exploreSpace(sourceOf(model), {
       request,
       workers: 3 - workers,
       resume: directory,
@@ -47,40 +47,42 @@ test('a run that continues from its checkpoint counts what an uninterrupted one 
 
 test('a run that is killed continues from its last checkpoint', async (t) => {
   const directory = temporaryFolder(t)
-  const child = fork(fileURLToPath(new URL('../systems/long-run.js', import.meta.url)), [directory])
+  const child = fork(fileURLToPath(new URL('../models/long-run.js', import.meta.url)), [directory])
   while (!fs.existsSync(join(directory, 'checkpoint.json')))
     await new Promise((resolve) => setTimeout(resolve, 10))
   child.kill('SIGKILL')
   await new Promise((resolve) => child.once('exit', resolve))
-  const whole = await check(sourceOf(longSystem), { request, maxDepth: 9 })
-  const resumed = await check(sourceOf(longSystem), { request, maxDepth: 9, resume: directory })
+  const whole = await exploreSpace(sourceOf(longModel), { request, maxDepth: 9 })
+  const resumed = await exploreSpace(sourceOf(longModel), { request, maxDepth: 9, resume: directory })
   t.deepEqual(resumed.levels, whole.levels)
 })
 
 test('a violation found after the checkpoint is shown from the start', async (t) => {
   const directory = temporaryFolder(t)
-  const broken: System = {
-    system: 'links',
+  const broken: TestModel = {
+    model: 'links',
     bounds: { processes: 2, messages: 2, crashes: 0, cuts: 0, opens: 2, forbidden: 4 },
   }
-  const shallow = await check(sourceOf(broken), { request, maxDepth: 3, checkpoint: { directory } })
+  const shallow = await exploreSpace(sourceOf(broken), { request, maxDepth: 3, checkpoint: { directory } })
   t.deepEqual(shallow.bounds, ['depth 3'])
-  const resumed = await check(sourceOf(broken), { request, resume: directory })
-  const whole = await check(sourceOf(broken), { request })
+  const resumed = await exploreSpace(sourceOf(broken), { request, resume: directory })
+  const whole = await exploreSpace(sourceOf(broken), { request })
   t.true(whole.violations.length === 1)
   t.deepEqual(resumed.violations, whole.violations)
 })
 
 test('a checkpoint of something else is refused', async (t) => {
   const directory = temporaryFolder(t)
-  await check(sourceOf({ system: 'bits' }), { request, checkpoint: { directory } })
-  const refused = (options: Parameters<typeof check>[1], from: System = { system: 'bits' }) =>
-    t.throwsAsync(check(sourceOf(from), { ...options, resume: directory }), { name: 'CheckpointError' })
+  await exploreSpace(sourceOf({ model: 'bits' }), { request, checkpoint: { directory } })
+  const refused = (options: Parameters<typeof exploreSpace>[1], from: TestModel = { model: 'bits' }) =>
+    t.throwsAsync(exploreSpace(sourceOf(from), { ...options, resume: directory }), {
+      name: 'CheckpointError',
+    })
   t.regex(
     (await refused({ request: { model: 'long', bounds: { servers: 4 } } }))!.message,
     /request .*servers/,
   )
-  t.regex((await refused({ request }, { system: 'commit', managers: 3 }))!.message, /has space/)
+  t.regex((await refused({ request }, { model: 'commit', managers: 3 }))!.message, /has space/)
   // What another version of the spec found may not be so in this one.
   const manifest = join(directory, 'checkpoint.json')
   const written = fs.readFileSync(manifest, 'utf8')

@@ -6,12 +6,12 @@ import { planTransfers } from '../../../src/check/engine/balance-workers.js'
 import { Explorer } from '../../../src/check/engine/explorer.js'
 import { makeSharedCounters } from '../../../src/check/engine/shared-counters.js'
 import { VisitedSet } from '../../../src/check/engine/visited.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import type { Model } from '../../../src/check/model/model.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import type { Progress } from '../../../src/check/engine/check-result.js'
-import { sourceOf } from '../systems/spaces.js'
+import { sourceOf } from '../models/spaces.js'
 import { inGate } from '../../support/skips.js'
 
 const request = requestOf('test')
@@ -33,23 +33,24 @@ function counter(broken: (count: number) => string | null): Model<number, number
 }
 
 test('with symmetry the verdict is the same, of fewer states', async (t) => {
-  const all = await check(networkSpace(links(small), { symmetry: false }), { request })
-  const reduced = await check(networkSpace(links(small)), { request })
+  const all = await exploreSpace(networkSpace(links(small), { symmetry: false }), { request })
+  const reduced = await exploreSpace(networkSpace(links(small)), { request })
   t.is(reduced.verdict, all.verdict)
   t.true(all.exhausted && reduced.exhausted)
   t.is(reduced.depth, all.depth)
   t.true(reduced.distinct < all.distinct / 4 && reduced.distinct >= all.distinct / 6)
   t.deepEqual([all.reductions, reduced.reductions], [[], ['symmetry']])
   const bounds = { ...small, messages: 1, forbidden: 3 }
-  const [found] = (await check(networkSpace(links(bounds), { symmetry: false }), { request })).violations
-  const [less] = (await check(networkSpace(links(bounds)), { request })).violations
+  const [found] = (await exploreSpace(networkSpace(links(bounds), { symmetry: false }), { request }))
+    .violations
+  const [less] = (await exploreSpace(networkSpace(links(bounds)), { request })).violations
   t.is(less?.violation.name, found!.violation.name)
   t.is(less?.steps.length, found!.steps.length)
 })
 
 test('an invariant that breaks at 37 is found after 19 steps', async (t) => {
   const space = modelSpace(counter((count) => (count === 37 ? 'it is 37' : null)))
-  const { violations, depth } = await check(space, { request })
+  const { violations, depth } = await exploreSpace(space, { request })
   t.is(violations[0]?.steps.length, 19)
   t.is(depth, 19)
 })
@@ -58,7 +59,7 @@ test('different violations are collected, each once', async (t) => {
   const model = counter((count) => (count > 5 ? `it is ${count}` : null))
   const other = { rule: 'COUNT-2', name: 'it is even', broken: (count: number) => (count % 2 ? 'odd' : null) }
   const both = { ...model, invariants: [...model.invariants, other] }
-  const { violations } = await check(modelSpace(both), { request, maxViolations: 5 })
+  const { violations } = await exploreSpace(modelSpace(both), { request, maxViolations: 5 })
   t.deepEqual(
     violations.map(({ violation, steps }) => [violation.rule, steps.length]),
     [
@@ -69,7 +70,7 @@ test('different violations are collected, each once', async (t) => {
 })
 
 test('an initial state may break something', async (t) => {
-  const { violations } = await check(modelSpace(counter(() => 'always')), { request })
+  const { violations } = await exploreSpace(modelSpace(counter(() => 'always')), { request })
   t.is(violations[0]?.steps.length, 0)
 })
 
@@ -82,7 +83,7 @@ test('an exception of the model is reported as a failure, with the path to it', 
       return model.next(count, by)
     },
   }
-  const { violations, verdict } = await check(modelSpace(throwing), { request })
+  const { violations, verdict } = await exploreSpace(modelSpace(throwing), { request })
   t.is(verdict, 'failed')
   t.is(violations[0]?.violation.found, 'TypeError: no such count')
   t.is(violations[0]?.steps.length, 2)
@@ -91,9 +92,9 @@ test('an exception of the model is reported as a failure, with the path to it', 
 inGate(test)('a signal ends a run, which sums up what it did', async (t) => {
   for (const workers of [1, 2]) {
     const seen: Progress[] = []
-    const source = sourceOf({ system: 'links', bounds: large })
+    const source = sourceOf({ model: 'links', bounds: large })
     const controller = new AbortController()
-    const result = await check(source, {
+    const result = await exploreSpace(source, {
       request,
       workers,
       signal: controller.signal,
@@ -112,7 +113,7 @@ inGate(test)('a signal ends a run, which sums up what it did', async (t) => {
 })
 
 test('a run for which the table cannot grow says so', async (t) => {
-  const result = await check(networkSpace(links(large)), { request, capacity: 10_000, memoryLimit: 1 })
+  const result = await exploreSpace(networkSpace(links(large)), { request, capacity: 10_000, memoryLimit: 1 })
   t.is(result.verdict, 'unfinished')
   t.regex(result.stopped!, /^the memory is full: a larger table/)
   t.true(result.distinct >= 10_000)

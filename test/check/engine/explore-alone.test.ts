@@ -6,10 +6,10 @@ import { type AloneResult, exploreAlone } from '../../../src/check/engine/explor
 import type { Space } from '../../../src/check/model/space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
-import { alternatingBit } from '../systems/alternating-bit.js'
-import { twoPhase } from '../systems/two-phase.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
+import { alternatingBit } from '../models/alternating-bit.js'
+import { twoPhase } from '../models/two-phase.js'
 
 const request = requestOf('test')
 
@@ -25,7 +25,7 @@ test('a page finds what the command finds: nothing, a broken invariant, a goal o
   ]
   const kinds = []
   for (const space of spaces) {
-    const [here, there] = [await alone(space()), await check(space(), { request })]
+    const [here, there] = [await alone(space()), await exploreSpace(space(), { request })]
     t.is(here.verdict, there.verdict as AloneResult['verdict'])
     const [found] = there.violations
     t.is(here.found?.steps.length, found?.steps.length)
@@ -36,7 +36,7 @@ test('a page finds what the command finds: nothing, a broken invariant, a goal o
 })
 
 test('a page says of a change that does nothing, and of one that fails, what the command says', async (t) => {
-  const { make } = systems.find(({ name }) => name === 'wire')!
+  const { make } = builtInModels.find(({ name }) => name === 'wire')!
   const changes = {
     'not exercised': patch({}),
     failed: provide({ guards: { hasOutstanding: (() => 1) as never } }),
@@ -44,7 +44,7 @@ test('a page says of a change that does nothing, and of one that fails, what the
   for (const [verdict, wire] of Object.entries(changes)) {
     const variant = { id: 'change', title: verdict, forbidden: [], bounds: {}, machines: { wire } }
     t.is((await alone(make({}, variant))).verdict as string, verdict)
-    t.is((await check(make({}, variant), { request })).verdict as string, verdict)
+    t.is((await exploreSpace(make({}, variant), { request })).verdict as string, verdict)
   }
 })
 

@@ -7,7 +7,7 @@ import type { Model } from '../../../src/check/model/model.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { sequenceOf } from '../../../src/diagram/sequence/sequence.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 
 type Ball = 'held' | 'left' | 'right' | 'out'
@@ -34,7 +34,7 @@ const rally: Model<{ readonly ball: Ball }, string> = {
 }
 
 test('the steps that continue for ever are shown, not the first state from which the goal is lost', async (t) => {
-  const { violations } = await check(modelSpace(rally), { request: requestOf('rally') })
+  const { violations } = await exploreSpace(modelSpace(rally), { request: requestOf('rally') })
   const found = violations[0]!
   t.is(found.loop, 2)
   t.deepEqual(

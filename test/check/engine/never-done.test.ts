@@ -6,8 +6,8 @@ import { named } from '../../../spec/notation/named.js'
 import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 
 const { does } = named<Record<string, unknown>, { type: string }>()
@@ -66,15 +66,15 @@ const cases: readonly (readonly [
 
 for (const [what, name, given, machines, rule] of cases)
   test(`${what} breaks ${rule}`, async (t) => {
-    const system = systems.find((each) => each.name === name)!
+    const builtIn = builtInModels.find((each) => each.name === name)!
     const small = name === 'ensemble' ? { servers: 2, epochs: 1, crashes: 0 } : {}
-    const request = { model: name, bounds: { ...defaultsOf(system), ...small, ...given } }
+    const request = { model: name, bounds: { ...defaultsOf(builtIn), ...small, ...given } }
     const variant: Variant = { id: 'idle', title: what, forbidden: [], bounds: {}, machines }
-    const { violations } = await check(system.make(request.bounds, variant), { request })
+    const { violations } = await exploreSpace(builtIn.make(request.bounds, variant), { request })
     t.is(violations[0]?.violation.rule, rule)
 
     const page = { request, maxStates: Infinity, now: () => performance.now(), onProgress: () => {} }
-    t.is((await exploreAlone(system.make(request.bounds, variant), page)).found?.violation.rule, rule)
-    const onVariant = new ModelWalk(system.make(request.bounds, variant).plain)
+    t.is((await exploreAlone(builtIn.make(request.bounds, variant), page)).found?.violation.rule, rule)
+    const onVariant = new ModelWalk(builtIn.make(request.bounds, variant).plain)
     t.is(replay(violations[0]!, onVariant).violation?.rule, rule)
   })

@@ -2,24 +2,24 @@
 // runner: computes, large
 import test, { type ExecutionContext } from 'ava'
 import { sweep } from '../../../src/check/engine/sweep.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
-import { plans } from '../../../src/check/larger-bounds/model-plans.js'
+import { searchRanges } from '../../../src/check/larger-bounds/search-ranges.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import type { NetworkSpace } from '../../../src/check/spaces/network-space.js'
-import { uncounted } from '../../../src/check/systems/budget.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { uncounted } from '../../../src/check/models/budget.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { exampleFile } from '../../support/example-variant.js'
 import { temporaryFile } from '../../support/folders.js'
 
 function subjectOf(model: string, bounds: Bounds = {}, variant?: string) {
-  const ranges = Object.entries(plans[model]!.ranges!)
+  const ranges = Object.entries(searchRanges[model]!.ranges!)
   const at = (used: readonly number[]): ModelRequest => ({
     model,
     bounds: {
-      ...defaultsOf(systemNamed(model)!),
+      ...defaultsOf(findModel(model)!),
       servers: 2,
       ...bounds,
       ...Object.fromEntries(ranges.map(([name], index) => [name, used[index]!])),
@@ -28,7 +28,7 @@ function subjectOf(model: string, bounds: Bounds = {}, variant?: string) {
   })
   const [from, to] = [ranges.map(([, range]) => range[0]), ranges.map(([, range]) => range[1])]
   return {
-    plain: async (used: readonly number[]) => check(await spaceOf(at(used)), { request: at(used) }),
+    plain: async (used: readonly number[]) => exploreSpace(await spaceOf(at(used)), { request: at(used) }),
     async swept(states: number, isExact = false, mustStop = () => false) {
       const space = (await spaceOf(at(from.map(() => uncounted)))) as NetworkSpace
       return sweep(space, { from, to, states, isExact }, mustStop)

@@ -2,17 +2,17 @@
 // runner: computes
 import test from 'ava'
 import { links } from '../../../tools/bench/links.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
-import { alternatingBit } from '../systems/alternating-bit.js'
-import { dieHard } from '../systems/die-hard.js'
-import { philosophers } from '../systems/philosophers.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { alternatingBit } from '../models/alternating-bit.js'
+import { dieHard } from '../models/die-hard.js'
+import { philosophers } from '../models/philosophers.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 import { variantOf } from '../verdicts/corpus/case.js'
 import { largerWorlds } from '../verdicts/corpus/larger-worlds.js'
 import { inGate } from '../../support/skips.js'
@@ -33,7 +33,8 @@ test('a walk’s counterexample is shortened to the length that the exhaustive r
 inGate(test)('a long walk through a network is made short', async (t) => {
   const bounds = { processes: 3, messages: 4, crashes: 2, cuts: 2, opens: 3, forbidden: 6 }
   const met = (await walk(networkSpace(links(bounds)), options)).violations[0]!
-  const shortest = (await check(networkSpace(links(bounds)), { request: options.request })).violations[0]!
+  const shortest = (await exploreSpace(networkSpace(links(bounds)), { request: options.request }))
+    .violations[0]!
   t.is(met.counterexample.violation.rule, 'LINKS-2')
   t.true(met.walked > met.counterexample.steps.length, `${met.walked} steps`)
   t.true(met.counterexample.steps.length <= shortest.steps.length + 2)
@@ -80,7 +81,7 @@ test('a guided walk finds violations and deadlocks, and its seed repeats it', as
 
 test('a guided walk expands no state twice', async (t) => {
   const walked = await walk(modelSpace(philosophers(4, true)), { ...options, guided: true })
-  const explored = await check(modelSpace(philosophers(4, true)), { request: options.request })
+  const explored = await exploreSpace(modelSpace(philosophers(4, true)), { request: options.request })
   t.like(walked, { verdict: 'found nothing', generated: explored.generated })
 })
 

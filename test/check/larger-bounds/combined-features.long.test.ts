@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { explainUnexercised } from '../../../src/check/coverage/untested-parts.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { plans } from '../../../src/check/larger-bounds/model-plans.js'
+import { searchRanges } from '../../../src/check/larger-bounds/search-ranges.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { featuresPage, withFeatures } from '../../../tools/generate/model-features.js'
@@ -20,7 +20,7 @@ async function explore(name: string, bounds: Bounds, change?: string) {
   return { model, request, result: await engine.runCheck(request, options, () => {}, signal) }
 }
 
-for (const { bounds } of plans['answers']!.corners!.filter((corner) => corner.bounds['lagging'])) {
+for (const { bounds } of searchRanges['answers']!.corners!.filter((corner) => corner.bounds['lagging'])) {
   test.serial(`SERVICE-33: a sync needs its own trip beside ${bounds['servers']} voters`, async (t) => {
     t.is((await explore('answers', bounds)).result.verdict, 'holds')
     t.deepEqual(

@@ -13,7 +13,7 @@ import {
   boundsAbove,
 } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { smallEngine } from '../../support/small-engine.js'
 import { modelNamed, quietResult, signal } from './search-beyond.js'
 
@@ -48,7 +48,7 @@ test('left out is what is 0 or off', (t) => {
 })
 
 test('no search turns on what the spec does not promise', (t) => {
-  const lock = systems.find(({ name }) => name === 'lock')!
+  const lock = builtInModels.find(({ name }) => name === 'lock')!
   const usual = defaultsOf(lock)
   t.is(usual['alone'], false)
   t.false(leftOut(usual, lock).includes('alone'))

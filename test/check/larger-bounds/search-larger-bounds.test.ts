@@ -8,7 +8,7 @@ import type { Job } from '../../../src/check/io/thread-job.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
 import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
-import { cornersAround, plans } from '../../../src/check/larger-bounds/model-plans.js'
+import { cornersAround, searchRanges } from '../../../src/check/larger-bounds/search-ranges.js'
 import { boundsAbove, type Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { summaryRows } from '../../../src/check/report/format-result.js'
@@ -53,7 +53,9 @@ test('walks of changing members try observers, and never more than seven servers
 })
 
 test('plans name only bounds that their models have', (t) => {
-  for (const [name, { corners = [], ranges = {}, failovers = [], restart = {} }] of Object.entries(plans))
+  for (const [name, { corners = [], ranges = {}, failovers = [], restart = {} }] of Object.entries(
+    searchRanges,
+  ))
     for (const bounds of [...corners.map((corner) => corner.bounds), ranges, ...failovers, restart])
       for (const bound of Object.keys(bounds)) t.true(bound in modelNamed(name).bounds, `${name} ${bound}`)
 })

@@ -2,7 +2,7 @@
 // runner: large
 import { readFileSync } from 'node:fs'
 import test, { type ExecutionContext } from 'ava'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { temporaryFile } from '../../support/folders.js'
@@ -11,7 +11,7 @@ import { temporaryFile } from '../../support/folders.js'
 async function run(t: ExecutionContext, source: string, file = 'own.mjs'): Promise<string> {
   const request = { model: temporaryFile(t, file, source), bounds: {} }
   try {
-    const { verdict, violations } = await check(await spaceOf(request), { request })
+    const { verdict, violations } = await exploreSpace(await spaceOf(request), { request })
     return `${verdict}: ${violations[0]?.violation.found}`
   } catch (error) {
     if (error instanceof InputError) return `refused: ${error.message}`

@@ -5,7 +5,7 @@ import { rmSync } from 'node:fs'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 import { newFolder } from '../../support/folders.js'
@@ -14,13 +14,13 @@ import { makeWrongSpace, wrongSpace } from './wrong-space.js'
 const request = requestOf('ensemble')
 
 const runs: Readonly<Record<string, () => Promise<Pick<CheckResult, 'verdict' | 'violations'>>>> = {
-  'with symmetry': () => check(makeWrongSpace(), { request }),
-  'several workers': () => check(wrongSpace, { request, workers: 2 }),
+  'with symmetry': () => exploreSpace(makeWrongSpace(), { request }),
+  'several workers': () => exploreSpace(wrongSpace, { request, workers: 2 }),
   async 'a checkpoint'() {
     const directory = newFolder()
     try {
-      await check(makeWrongSpace(), { request, maxDepth: 8, checkpoint: { directory } })
-      return await check(makeWrongSpace(), { request, resume: directory })
+      await exploreSpace(makeWrongSpace(), { request, maxDepth: 8, checkpoint: { directory } })
+      return await exploreSpace(makeWrongSpace(), { request, resume: directory })
     } finally {
       rmSync(directory, { recursive: true })
     }

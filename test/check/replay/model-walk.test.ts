@@ -8,13 +8,13 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { readScenario, writeScenario } from '../../../src/check/files/counterexample-scenario.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
-import { alternatingBit } from '../systems/alternating-bit.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
+import { alternatingBit } from '../models/alternating-bit.js'
 
 const network = alternatingBit(2, 2, 'deaf')
 
 test('a counterexample replays from its file', async (t) => {
-  const { violations } = await check(networkSpace(network), { request: requestOf('bits') })
+  const { violations } = await exploreSpace(networkSpace(network), { request: requestOf('bits') })
   const { steps, start, violation } = JSON.parse(JSON.stringify(violations[0])) as (typeof violations)[0]
   const walk = new ModelWalk(networkModel(network))
   t.deepEqual(walk.start(start), start)
@@ -71,7 +71,7 @@ const ends: readonly (readonly [what: string, model: Model<number, number>])[] =
 
 for (const [what, model] of ends) {
   test(`a violation is still there when its scenario is replayed: ${what}`, async (t) => {
-    const { violations } = await check(modelSpace(model), { request: requestOf('countdown') })
+    const { violations } = await exploreSpace(modelSpace(model), { request: requestOf('countdown') })
     const found = violations[0]!
     const read = readScenario(writeScenario(found), 'countdown.txt')
     t.deepEqual(read.violation, found.violation)

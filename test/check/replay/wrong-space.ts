@@ -2,7 +2,7 @@
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import type { Space, SpaceSource } from '../../../src/check/model/space.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 import { exampleVariant } from '../../support/example-variant.js'
 
 const variant = await exampleVariant('ack-early')

@@ -3,13 +3,13 @@
 import test, { type ExecutionContext } from 'ava'
 import * as fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import type { Network, NetworkAction, NetworkState } from '../../../src/check/model/network.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
-import { type Havoc, puppets, type Trick } from '../systems/scripted-processes.js'
+import { type Havoc, puppets, type Trick } from '../models/scripted-processes.js'
 
 type Puppets = ReturnType<typeof puppets>
 type Action = NetworkAction<unknown>
@@ -172,7 +172,7 @@ test('nothing gets through where the world does not reach', (t) => {
 test('a message that no rule speaks of is a violation', async (t) => {
   const network = puppets([[{ sends: [[b, 0, 'riddle']] }]], [], 'riddle')
   for (const space of [networkSpace(network), modelSpace(networkModel(network))]) {
-    const { violations } = await check(space, { request: requestOf('puppets') })
+    const { violations } = await exploreSpace(space, { request: requestOf('puppets') })
     t.is(violations[0]?.violation.name, 'every message that arrives is handled by a rule')
     t.regex(violations[0]!.violation.found, /^b has no rule for riddle from a/)
     t.is(violations[0]?.steps.length, 1)
@@ -206,8 +206,8 @@ test('whatever processes and the world do, the fast form and the plain one agree
     fc.property(tricks, fc.array(anyHavoc, { maxLength: 1 }), async (tricks, havoc) => {
       const network = puppets(tricks, havoc)
       const options = { request: requestOf('puppets'), maxDepth: 4, maxStates: 400 }
-      const fast = await check(networkSpace(network), options)
-      const plain = await check(modelSpace(networkModel(network)), options)
+      const fast = await exploreSpace(networkSpace(network), options)
+      const plain = await exploreSpace(modelSpace(networkModel(network)), options)
       t.deepEqual(fast.levels, plain.levels)
       t.is(fast.generated, plain.generated)
     }),

@@ -4,7 +4,7 @@ import test from 'ava'
 import * as fc from 'fast-check'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
 import { canonical } from '../../../src/check/values/canonical.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { hashText, mix } from '../../../src/check/values/fingerprint.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
@@ -12,7 +12,7 @@ import { BatchPacker, BatchUnpacker } from '../../../src/check/engine/state-batc
 import { collisionProbability, statesLeft } from '../../../src/check/engine/check-result.js'
 import type { Space } from '../../../src/check/model/space.js'
 import { VisitedSet } from '../../../src/check/engine/visited.js'
-import { twoPhase } from '../systems/two-phase.js'
+import { twoPhase } from '../models/two-phase.js'
 
 const request = requestOf('test')
 const bounds: LinksBounds = { processes: 3, messages: 1, crashes: 1, cuts: 1, opens: 1 }
@@ -86,8 +86,8 @@ test('the fingerprint that follows a step is that of the state it leads to', (t)
 })
 
 test('fingerprints that are too narrow lose states, and the result says how likely that is', async (t) => {
-  const whole = await check(modelSpace(twoPhase(5)), { request })
-  const narrow = await check(modelSpace(twoPhase(5)), { request, fingerprintBits: 6 })
+  const whole = await exploreSpace(modelSpace(twoPhase(5)), { request })
+  const narrow = await exploreSpace(modelSpace(twoPhase(5)), { request, fingerprintBits: 6 })
   t.is(whole.distinct, 8832)
   t.true(whole.collision < 1e-10)
   t.true(narrow.distinct < 4096 && narrow.distinct > 1000, `${narrow.distinct}`)

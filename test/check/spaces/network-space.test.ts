@@ -2,7 +2,7 @@
 // runner: computes, large
 import test from 'ava'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
@@ -17,8 +17,8 @@ test('the fast form and the plain one have the same states at each depth', async
     { ...small, processes: 3, opens: 1, crashes: 1, cuts: 0, messages: 0 },
   ]) {
     const options = { request, maxDepth: 7 }
-    const fast = await check(networkSpace(links(bounds), { symmetry: false }), options)
-    const plain = await check(modelSpace(networkModel(links(bounds))), options)
+    const fast = await exploreSpace(networkSpace(links(bounds), { symmetry: false }), options)
+    const plain = await exploreSpace(modelSpace(networkModel(links(bounds))), options)
     t.deepEqual(fast.levels, plain.levels)
     t.is(fast.generated, plain.generated)
   }
@@ -30,11 +30,11 @@ test('mail waits for who is down, outlives crashes, and forgets by its own rule,
     mail: { lane: 1, queue: <Message>(_: readonly Message[], newest: Message) => [newest] },
   }
   const options = { request, maxDepth: 8 }
-  const fast = await check(networkSpace(mailed, { symmetry: false }), options)
-  const plain = await check(modelSpace(networkModel(mailed)), options)
+  const fast = await exploreSpace(networkSpace(mailed, { symmetry: false }), options)
+  const plain = await exploreSpace(modelSpace(networkModel(mailed)), options)
   t.deepEqual(fast.levels, plain.levels)
   t.is(fast.generated, plain.generated)
-  const without = await check(
+  const without = await exploreSpace(
     networkSpace(links({ ...small, opens: 1, messages: 2 }), { symmetry: false }),
     options,
   )
@@ -115,8 +115,8 @@ const kinds: Readonly<Record<string, Partial<ReturnType<typeof links>['invariant
 for (const [kind, invariants] of Object.entries(kinds))
   test(`an invariant of kind "${kind}" breaks as soon in the fast form as in the plain one`, async (t) => {
     const network = { ...links({ ...small, messages: 2 }), invariants: { ...none, ...invariants } }
-    const [fast] = (await check(networkSpace(network, { symmetry: false }), { request })).violations
-    const [plain] = (await check(modelSpace(networkModel(network)), { request })).violations
+    const [fast] = (await exploreSpace(networkSpace(network, { symmetry: false }), { request })).violations
+    const [plain] = (await exploreSpace(modelSpace(networkModel(network)), { request })).violations
     t.is(fast?.violation.rule, 'KIND-1')
     t.is(fast?.steps.length, plain!.steps.length)
     t.true(fast!.steps.length > 1)

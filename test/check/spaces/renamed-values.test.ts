@@ -4,7 +4,7 @@ import test from 'ava'
 import * as fc from 'fast-check'
 import { RenamedValues, Renamings } from '../../../src/check/spaces/network-symmetry.js'
 import { Interner } from '../../../src/check/values/interner.js'
-import { permutationsOf } from '../../../src/check/systems/ensemble-symmetry.js'
+import { permutationsOf } from '../../../src/check/models/ensemble-symmetry.js'
 
 interface NamedServers {
   readonly self: number

@@ -2,12 +2,12 @@
 // runner: computes, large
 import test from 'ava'
 import type { CoverageSummary } from '../../../src/check/coverage/coverage.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { ReusedSpaces } from '../../../src/check/io/reused-spaces.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { exampleFile } from '../../support/example-variant.js'
 import { temporaryFile } from '../../support/folders.js'
 
@@ -33,11 +33,11 @@ for (const [model, variant, budgets] of runs)
     const spaces = new ReusedSpaces()
     const used = new Set<unknown>()
     for (const budget of budgets) {
-      const bounds = { ...defaultsOf(systemNamed(model)!), servers: 2, crashes: 0, ...budget }
+      const bounds = { ...defaultsOf(findModel(model)!), servers: 2, crashes: 0, ...budget }
       const request = { model, bounds, variant: exampleFile(variant) }
       const reused = spaces.reuse(await spaceOf(request))
-      const { verdict, levels, generated, covered } = await check(await spaceOf(request), { request })
-      const result = await check(reused, { request })
+      const { verdict, levels, generated, covered } = await exploreSpace(await spaceOf(request), { request })
+      const result = await exploreSpace(reused, { request })
       t.deepEqual([result.verdict, result.levels, result.generated], [verdict, levels, generated])
       t.deepEqual(ofServers(result.covered), ofServers(covered))
       used.add(reused)
@@ -53,7 +53,7 @@ export const variant = { id: 'early', title: 'early', forbidden: [], bounds: {},
   machines: { restoration: provide({ guards: { isOfLaterEpoch: () => false } }) } }`
   const request = { model: 'restoration', bounds, variant: temporaryFile(t, 'early.mjs', source) }
   for (const run of [1, 2]) {
-    const { covered } = await check(spaces.reuse(await spaceOf(request)), { request })
+    const { covered } = await exploreSpace(spaces.reuse(await spaceOf(request)), { request })
     t.true(covered.exercised, `run ${run}`)
   }
 })

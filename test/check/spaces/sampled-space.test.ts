@@ -5,11 +5,11 @@ import { Random } from '../../../src/base/random/random.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import type { Move } from '../../../src/check/model/space.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { seed } from '../../support/runs.js'
 
 test("the election's moves lead to exactly its successors", async (t) => {
-  const bounds = { ...defaultsOf(systemNamed('election')!), rounds: 3, crashes: 2, lapses: 1, epochs: 2 }
+  const bounds = { ...defaultsOf(findModel('election')!), rounds: 3, crashes: 2, lapses: 1, epochs: 2 }
   const space = await spaceOf({ model: 'election', bounds })
   const random = new Random(seed)
   const describe = ({ kind, fault }: Omit<Move, 'process'>) => ({

@@ -7,15 +7,15 @@ import { itfOf } from '../../../src/check/traces/itf-trace.js'
 import { traceOf } from '../../../src/check/traces/spec-trace.js'
 import { findStepKinds } from '../../../src/check/traces/step-kinds.js'
 import { coveringWalks } from '../../../src/check/traces/covering-walks.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { kept } from '../../support/output.js'
 
 const spaceOf = (name: string, bounds: Record<string, number | boolean>) => {
-  const system = systems.find((each) => each.name === name)!
+  const model = builtInModels.find((each) => each.name === name)!
   const usual = Object.fromEntries(
-    Object.entries(system.bounds).map(([bound, { default: value }]) => [bound, value]),
+    Object.entries(model.bounds).map(([bound, { default: value }]) => [bound, value]),
   )
-  return system.make({ ...usual, ...bounds }, undefined)
+  return model.make({ ...usual, ...bounds }, undefined)
 }
 
 test('the first walks take every kind of step by each of its rules', (t) => {

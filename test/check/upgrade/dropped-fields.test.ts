@@ -8,14 +8,14 @@ import { provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Random } from '../../../src/base/random/random.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { changes, stamped } from './changes.js'
 
 /** The versions of the servers that hold a stamp at some point of seeded walks, after they have started. */
 function findHolders(model: string, variant: Variant): readonly string[] {
-  const system = systemNamed(model)!
-  const bounds = { ...defaultsOf(system), servers: 2, crashes: 0, upgrade: true }
-  const { plain } = system.make(bounds, variant)
+  const builtIn = findModel(model)!
+  const bounds = { ...defaultsOf(builtIn), servers: 2, crashes: 0, upgrade: true }
+  const { plain } = builtIn.make(bounds, variant)
   const random = new Random(1)
   const holders = new Set<string>()
   for (let walk = 0; walk < 60; walk++) {

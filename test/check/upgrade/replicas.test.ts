@@ -10,12 +10,12 @@ import { named } from '../../../spec/notation/named.js'
 import { provide, type Variant } from '../../../spec/variants/index.js'
 import { openAcl } from '../../../spec/vocabulary/index.js'
 import { Coverage } from '../../../src/check/coverage/coverage.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
-import { buildReleases } from '../../../src/check/systems/replicas/releases.js'
-import { replicas } from '../../../src/check/systems/replicas/replicas-system.js'
-import { Workload } from '../../../src/check/systems/replicas/workload.js'
+import { buildReleases } from '../../../src/check/models/replicas/releases.js'
+import { replicas } from '../../../src/check/models/replicas/replicas-model.js'
+import { Workload } from '../../../src/check/models/replicas/workload.js'
 import { findShortRun, planReplicas } from '../../../src/check/upgrade/replicated-parts.js'
 import type { Rollout } from '../../../src/check/upgrade/rollout.js'
 import { temporaryFile } from '../../support/folders.js'
@@ -32,7 +32,7 @@ async function explore(variant: Variant, upgrade: Rollout, scene = usual, more =
   const name = offered.find((each) => each.scene.startsWith(scene))!.scene
   const setUps = offered.filter((each) => each.scene === name)
   const space = modelSpace({ ...model, initial: () => setUps.map((each) => model.next(first!, each)) })
-  const { violations } = await check(space, { request: { model: 'replicas', bounds } })
+  const { violations } = await exploreSpace(space, { request: { model: 'replicas', bounds } })
   return violations[0] ? `${violations[0].violation.rule} ${violations[0].violation.found}` : 'holds'
 }
 

@@ -4,11 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { checkWith } from '../../../src/cli/check/check-command.js'
 import { replayWith } from '../../../src/cli/replay/replay-command.js'
 import { exampleFile } from '../../support/example-variant.js'
@@ -105,13 +105,13 @@ const tiny: Readonly<Record<string, object>> = {
   answers: { clients: 1, requests: 1, epochs: 1 },
 }
 
-for (const model of systems.filter(({ mixes }) => mixes))
+for (const model of builtInModels.filter(({ mixes }) => mixes))
   test.serial(
     `a change without an effect on other servers holds in every mix of ${model.name}`,
     async (t) => {
       const bounds = { ...defaultsOf(model), servers: 2, crashes: 1, ...tiny[model.name], upgrade: true }
       const space = model.make(bounds, model.name === 'election' ? changes.localVote : changes.local)
-      t.like(await check(space, { request: { model: model.name, bounds } }), {
+      t.like(await exploreSpace(space, { request: { model: model.name, bounds } }), {
         violations: [],
         verdict: 'holds',
       })
@@ -158,7 +158,7 @@ test.serial('two orders of votes elect no leader, and neither is blamed for the 
 })
 
 test.serial('a follower that settles after the last epoch of the bounds accuses nobody', async (t) => {
-  const model = systems.find(({ name }) => name === 'election')!
+  const model = builtInModels.find(({ name }) => name === 'election')!
   const bounds = { ...defaultsOf(model), observers: 1, rounds: 2, crashes: 2, epochs: 1, upgrade: true }
   const request = { model: 'election', bounds, variant: exampleFile('leader-heard') }
   const { violations } = await walk(await spaceOf(request), { request, seed: 1, walks: 60, depth: 200 })
@@ -166,7 +166,7 @@ test.serial('a follower that settles after the last epoch of the bounds accuses 
 })
 
 test.serial('a synchronized follower that restarts and settles on an old vote accuses nobody', async (t) => {
-  const model = systems.find(({ name }) => name === 'election')!
+  const model = builtInModels.find(({ name }) => name === 'election')!
   const bounds = { ...defaultsOf(model), rounds: 4, crashes: 3, lapses: 1, epochs: 3 }
   const request = { model: 'election', bounds, variant: exampleFile('leader-priority') }
   const { violations } = await walk(await spaceOf(request), { request, seed: 1, walks: 600, depth: 200 })

@@ -3,12 +3,12 @@
 import test from 'ava'
 import { patch } from '../../../spec/variants/patch.js'
 import { defineVariant, type Variant } from '../../../spec/variants/variant.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { faultsFor } from '../../../src/check/variants/changed-events.js'
 
 const changing = (machines: Variant['machines']) =>
   defineVariant({ id: 'v', title: 'v', forbidden: [], bounds: {}, machines })
-const modelOf = (name: string) => systems.find((system) => system.name === name)!
+const modelOf = (name: string) => builtInModels.find((model) => model.name === name)!
 
 test('ENSEMBLE-34: a variant without a timeout gets a silent server, in models that have them', (t) => {
   const variant = changing({ leader: patch({ on: { GIVE_UP: null } }) })

@@ -3,9 +3,9 @@
 import test from 'ava'
 import { usualSync } from '../../../spec/broadcast/leader-actions.js'
 import { chooseSync, type SyncChooser } from '../../../spec/variants/index.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 
 const bounds = { servers: 2, epochs: 2, transactions: 2, crashes: 1 }
 
@@ -17,7 +17,7 @@ function explore(chooser: SyncChooser) {
     bounds: {},
     machines: { leader: chooseSync(chooser) },
   }
-  return check(networkSpace(ensemble(bounds, variant)), { request: requestOf('ensemble') })
+  return exploreSpace(networkSpace(ensemble(bounds, variant)), { request: requestOf('ensemble') })
 }
 
 const snapUnlessEqual: SyncChooser = (leader, learner) => {

@@ -6,15 +6,15 @@ import { recipeNames } from '../../../spec/recipes/recipe.js'
 import type { RecipeWorld } from '../../../spec/recipes/recipe-world.js'
 import { modelsWithInvariants, type OwnInvariant } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { networkWithChecks } from '../../../src/check/systems/variant-checks.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { networkWithChecks } from '../../../src/check/models/variant-checks.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { checkWith } from '../../../src/cli/check/check-command.js'
 import { diffWith } from '../../../src/cli/diff/diff-command.js'
 import { replayWith } from '../../../src/cli/replay/replay-command.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { temporaryFile } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
 
@@ -106,14 +106,14 @@ const asking: Variant = {
   invariants: soon,
 }
 
-for (const system of systems) {
-  const { name, make } = system
+for (const builtIn of builtInModels) {
+  const { name, make } = builtIn
   test(`${name}: a variant's own invariants see its states`, async (t) => {
     t.deepEqual(
       soon.map(({ model }) => model),
       [...modelsWithInvariants],
     )
-    const usual = defaultsOf(system)
+    const usual = defaultsOf(builtIn)
     const due =
       {
         answers: ['OWN-0', 'OWN-1'],
@@ -121,7 +121,7 @@ for (const system of systems) {
         composed: ['OWN-1', 'OWN-2'],
         service: ['OWN-4', 'OWN-7'],
       }[name] ?? soon.filter(({ model }) => model === name).map(({ rule }) => rule)
-    const { violations } = await check(make(usual, asking), {
+    const { violations } = await exploreSpace(make(usual, asking), {
       request: { model: name, bounds: usual },
       maxViolations: due.length,
     })

@@ -13,12 +13,12 @@ import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import { formatDiff } from '../../../src/check/diff/format-diff.js'
 import type { Version } from '../../../src/check/diff/spec-version.js'
 import { formatResult } from '../../../src/check/report/format-result.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { halfQuorums } from '../../../src/check/variants/half-quorums.js'
-import { restoration } from '../../../src/check/systems/restoration/restoration-system.js'
+import { restoration } from '../../../src/check/models/restoration/restoration-model.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 import { variant as allMustAcknowledge } from '../changes/all-must-acknowledge.js'
 import { exampleVariant } from '../../support/example-variant.js'
@@ -59,7 +59,7 @@ const changed = (quorums: Variant['quorums'] & object): Variant => ({
 
 async function found(variant: Variant): Promise<string> {
   const space = networkSpace(ensemble({ servers: 2, epochs: 2, crashes: 0 }, variant))
-  const { verdict, violations } = await check(space, { request: requestOf('ensemble') })
+  const { verdict, violations } = await exploreSpace(space, { request: requestOf('ensemble') })
   return violations[0]?.violation.rule ?? verdict
 }
 
@@ -89,7 +89,7 @@ test('a variant that replaces one quorum decision gets a list of those that majo
   t.is(halfQuorums(witness), null)
   t.is(halfQuorums({ ...allMustAcknowledge, machines: {} }), null)
   const request = requestOf('ensemble')
-  const result = await check(networkSpace(ensemble({ servers: 1, crashes: 0 })), { request })
+  const result = await exploreSpace(networkSpace(ensemble({ servers: 1, crashes: 0 })), { request })
   const told = formatResult(request, result, { width: 500, paint: noPaint }, { halfQuorums: half! })
   t.regex(
     told,
@@ -152,7 +152,7 @@ test('majorities decide what a variant does not speak of', (t) => {
 test('a restoration counts the quorums of a variant, and a reconfiguration refuses them', async (t) => {
   const alone = changed({ epoch: (sids) => sids.length >= 1, write: (sids) => sids.length >= 1 })
   const bounds = { servers: 2, epochs: 2, transactions: 0, crashes: 0 }
-  const { violations } = await check(networkSpace(restoration(bounds, alone)), {
+  const { violations } = await exploreSpace(networkSpace(restoration(bounds, alone)), {
     request: requestOf('restoration'),
   })
   t.is(violations[0]?.violation.rule, 'BROADCAST-28')

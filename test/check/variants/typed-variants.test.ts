@@ -19,7 +19,7 @@ import {
   provide,
 } from '../../../spec/variants/index.js'
 import { modelBounds } from '../../../spec/variants/model-bounds.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 
 type Machine = typeof followerMachine
@@ -123,7 +123,7 @@ test('machines, bounds and fields are known, with the bounds of each model', (t)
   ]
   t.is(wrong.length, 6)
   t.deepEqual([...machineIds].sort(), specMachines.map(({ id }) => id).sort())
-  const kinds = systems.map(({ name, bounds }) => [
+  const kinds = builtInModels.map(({ name, bounds }) => [
     name,
     Object.fromEntries(Object.entries(bounds).map(([bound, option]) => [bound, typeof option.default])),
   ])

@@ -6,21 +6,21 @@ import { and, assign, raise } from 'xstate'
 import { add, patch } from '../../../spec/variants/patch.js'
 import { provide } from '../../../spec/variants/provide.js'
 import { chain, type Change } from '../../../spec/variants/variant.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { changedEvents } from '../../../src/check/variants/changed-events.js'
 import { refusalOf } from '../../../src/check/variants/refused-changes.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 import { runCli } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { variantOf } from '../systems/explore-system.js'
+import { variantOf } from '../models/explore-model.js'
 
 const machineOf = (id: string) => specMachines.find((each) => each.id === id)!
 const refusal = (id: string, change: Change) => refusalOf(change(machineOf(id)), machineOf(id))
 const smallest: Readonly<Record<string, number>> = { servers: 2, epochs: 1, crashes: 0 }
 
-for (const id of new Set(systems.flatMap(({ machines }) => machines)))
+for (const id of new Set(builtInModels.flatMap(({ machines }) => machines)))
   test(`a variable in the context of ${id} reaches its guards, or is refused`, async (t) => {
     const seen = new Set<unknown>()
     type Guard = (args: { context: { added?: unknown } }, params: unknown) => boolean
@@ -41,13 +41,13 @@ for (const id of new Set(systems.flatMap(({ machines }) => machines)))
     )
     if (['server', 'restoration'].includes(id)) return void t.regex(refusal(id, change)!, /`context`/)
     t.is(refusal(id, change), null)
-    const system =
-      systems.find(({ machines }) => machines[0] === id) ??
-      systems.find(({ machines }) => machines.includes(id))!
-    const defaults = Object.entries(defaultsOf(system))
+    const model =
+      builtInModels.find(({ machines }) => machines[0] === id) ??
+      builtInModels.find(({ machines }) => machines.includes(id))!
+    const defaults = Object.entries(defaultsOf(model))
     const bounds = Object.fromEntries(defaults.map(([name, usual]) => [name, smallest[name] ?? usual]))
-    const request = { model: system.name, bounds }
-    const result = await check(system.make(bounds, variantOf(id, change)), { request, maxStates: 60 })
+    const request = { model: model.name, bounds }
+    const result = await exploreSpace(model.make(bounds, variantOf(id, change)), { request, maxStates: 60 })
     if (id === 'session' || id === 'watchLife')
       t.regex(JSON.stringify(result.violations), /can't keep the variable added/)
     else t.deepEqual([result.violations, [...seen]], [[], ['[]']])
@@ -91,11 +91,11 @@ test('an error from a timer or a rejected promise exits with 2', (t) => {
 })
 
 test('a follower that ignores all other events still serves', async (t) => {
-  const system = systems.find(({ name }) => name === 'ensemble')!
-  const bounds = { ...defaultsOf(system), ...smallest, transactions: 1 }
+  const model = builtInModels.find(({ name }) => name === 'ensemble')!
+  const bounds = { ...defaultsOf(model), ...smallest, transactions: 1 }
   const variant = variantOf('follower', add({ states: { broadcast: { on: { '*': {} } } } }))
   t.is(
-    (await check(system.make(bounds, variant), { request: { model: 'ensemble', bounds } })).verdict,
+    (await exploreSpace(model.make(bounds, variant), { request: { model: 'ensemble', bounds } })).verdict,
     'holds',
   )
 })

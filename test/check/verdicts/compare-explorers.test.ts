@@ -4,7 +4,7 @@ import test from 'ava'
 import { provide } from '../../../spec/variants/index.js'
 import { named } from '../../../spec/notation/named.js'
 import { compareExplorers, compareSpace } from './compare-explorers.js'
-import { type Bounds, boundsOf, simpleSystemOf, spaceOf } from './compared-models.js'
+import { type Bounds, boundsOf, simpleModelOf, spaceOf } from './compared-models.js'
 
 const tiny: Readonly<Record<string, Bounds>> = {
   ensemble: { servers: 2, epochs: 1, crashes: 0, symmetry: false },
@@ -51,9 +51,9 @@ test('a variant breaks the same rule', async (t) => {
 
 test('a checker that explores other states is detected', async (t) => {
   const bounds = boundsOf('ensemble', tiny['ensemble']!)
-  const system = simpleSystemOf('ensemble', bounds)
-  const { differs } = await compareSpace(spaceOf('ensemble', bounds, forgetful), system)
+  const simple = simpleModelOf('ensemble', bounds)
+  const { differs } = await compareSpace(spaceOf('ensemble', bounds, forgetful), simple)
   t.regex(differs!, /^the checker finds goal BROADCAST-85 after \d+; there is nothing$/)
-  const more = await compareSpace(spaceOf('ensemble', { ...bounds, errors: 1 }), system)
+  const more = await compareSpace(spaceOf('ensemble', { ...bounds, errors: 1 }), simple)
   t.regex(more.differs!, /^the checker finds [\d ]+ states by depth; there are [\d ]+$/)
 })

@@ -1,12 +1,12 @@
 /** Compares the checker with the simple explorer: the same states at each depth, and the same violation after as many steps. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Random } from '../../../src/base/random/random.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { Space } from '../../../src/check/model/space.js'
-import { explore, keyOf, type SimpleSystem, type SimpleResult } from './simple-explorer.js'
+import { explore, keyOf, type SimpleModel, type SimpleResult } from './simple-explorer.js'
 import { wholeOf } from './simple-network.js'
-import { type Bounds, boundsOf, simpleSystemOf, spaceOf } from './compared-models.js'
+import { type Bounds, boundsOf, simpleModelOf, spaceOf } from './compared-models.js'
 
 export interface ExplorerComparison {
   /** What the two disagree on; null where they don't. */
@@ -25,18 +25,18 @@ export function compareExplorers(
 ): Promise<ExplorerComparison> {
   const bounds = boundsOf(model, given)
   const space = spaceOf(model, bounds, variant)
-  return compareSpace(space, simpleSystemOf(model, bounds, variant, space), max)
+  return compareSpace(space, simpleModelOf(model, bounds, variant, space), max)
 }
 
-/** The same of a space and of a system that are to be one. */
+/** The same of a space and of a model that are to be one. */
 export async function compareSpace(
   space: Space,
-  system: SimpleSystem,
+  simple: SimpleModel,
   max = Infinity,
 ): Promise<ExplorerComparison> {
-  const slow = explore(system, max)
+  const slow = explore(simple, max)
   const depth = slow.levels.length - 1
-  const result = await check(space, {
+  const result = await exploreSpace(space, {
     request: { model: space.plain.name, bounds: {} },
     capacity: 1000,
     ...(slow.isWhole ? {} : { maxDepth: depth }),

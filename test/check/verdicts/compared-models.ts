@@ -9,19 +9,19 @@ import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
 import type { Space } from '../../../src/check/model/space.js'
-import { networkWithChecks } from '../../../src/check/systems/variant-checks.js'
+import { networkWithChecks } from '../../../src/check/models/variant-checks.js'
 import {
   type BroadcastBounds,
   broadcastNetwork,
-} from '../../../src/check/systems/broadcast/broadcast-network.js'
-import { composedWithin } from '../../../src/check/systems/composed-system.js'
-import type { ElectionBounds } from '../../../src/check/systems/bounded-election.js'
-import type { ComposedBounds } from '../../../src/check/systems/ensemble-bounds.js'
-import { ensembleOf } from '../../../src/check/systems/ensemble-system.js'
-import { electionWithin } from '../../../src/check/systems/election-system.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+} from '../../../src/check/models/broadcast/broadcast-network.js'
+import { composedWithin } from '../../../src/check/models/composed-model.js'
+import type { ElectionBounds } from '../../../src/check/models/bounded-election.js'
+import type { ComposedBounds } from '../../../src/check/models/ensemble-bounds.js'
+import { ensembleOf } from '../../../src/check/models/ensemble-model.js'
+import { electionWithin } from '../../../src/check/models/election-model.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { byXstate } from './by-xstate.js'
-import type { SimpleSystem } from './simple-explorer.js'
+import type { SimpleModel } from './simple-explorer.js'
 import { type AnyNetwork, simpleModel, simpleNetwork } from './simple-network.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 
@@ -29,19 +29,14 @@ export type Bounds = Readonly<Record<string, number | boolean>>
 
 /** A model's bounds, those that are not given by default. */
 export function boundsOf(model: string, given: Bounds): Bounds {
-  return { ...defaultsOf(systems.find(({ name }) => name === model)!), ...given }
+  return { ...defaultsOf(builtInModels.find(({ name }) => name === model)!), ...given }
 }
 
 export const spaceOf = (model: string, bounds: Bounds, variant?: Variant): Space =>
-  systems.find(({ name }) => name === model)!.make(bounds, variant)
+  builtInModels.find(({ name }) => name === model)!.make(bounds, variant)
 
 /** @param space the same as the engine takes it: of a model that is no network, its plain functions are taken from there */
-export function simpleSystemOf(
-  model: string,
-  bounds: Bounds,
-  variant?: Variant,
-  space?: Space,
-): SimpleSystem {
+export function simpleModelOf(model: string, bounds: Bounds, variant?: Variant, space?: Space): SimpleModel {
   const network = networkOf(model, bounds as never, variant)
   return network === null
     ? simpleModel((space ?? spaceOf(model, bounds, variant)).plain)

@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import { fileURLToPath } from 'node:url'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { sourceOf } from '../../../src/check/io/requested-space.js'
 import { temporaryFile } from '../../support/folders.js'
 import { boundsOf } from './compared-models.js'
@@ -18,7 +18,7 @@ const requestOf = (variant: string) => ({
 
 test.serial('a guard that never returns fails the run, which reports it', async (t) => {
   const request = requestOf('loops-for-ever')
-  const { verdict, violations } = await check(sourceOf(request), {
+  const { verdict, violations } = await exploreSpace(sourceOf(request), {
     request,
     callTimeout: timeout,
     capacity: 1000,
@@ -37,7 +37,7 @@ for (const [variant, expected] of [
 ] as const)
   test.serial(`${variant}: the run warns of the variable that grows`, async (t) => {
     const [request, stop] = [requestOf(variant), new AbortController()]
-    const { verdict } = await check(sourceOf(request), {
+    const { verdict } = await exploreSpace(sourceOf(request), {
       request,
       capacity: 1000,
       signal: stop.signal,
@@ -53,7 +53,7 @@ test('a counter with a high limit gets one warning, and its verdict', async (t) 
     tell: () => ({ text: 'adds', rules: [] }), show: () => ({}) }`
   const request = { model: temporaryFile(t, 'counter.mjs', source), bounds: {} }
   let warnings = 0
-  const { verdict } = await check(sourceOf(request), {
+  const { verdict } = await exploreSpace(sourceOf(request), {
     request,
     capacity: 1000,
     progress: ({ warning }) => (warnings += Number(warning !== undefined)),
@@ -64,6 +64,6 @@ test('a counter with a high limit gets one warning, and its verdict', async (t) 
 test('a run that gets no processor for a while does not fail', async (t) => {
   const variant = fileURLToPath(new URL('./endless/stands-still.js', import.meta.url))
   const request = { model: 'ensemble', bounds, variant }
-  const { violations, exhausted } = await check(sourceOf(request), { request, callTimeout: timeout })
+  const { violations, exhausted } = await exploreSpace(sourceOf(request), { request, callTimeout: timeout })
   t.deepEqual([violations.map(({ violation }) => violation.found), exhausted], [[], true])
 })

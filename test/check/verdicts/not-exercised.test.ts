@@ -4,7 +4,7 @@ import test from 'ava'
 import { bring, chain, patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { type WireContext, wireMachine } from '../../../spec/wire/wire-machine.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { boundsOf, type Bounds, spaceOf } from './compared-models.js'
 
 const oneWatch = { connections: 1, paths: 1, watches: 1 }
@@ -18,7 +18,7 @@ async function verdictOf(model: string, given: Bounds, change: Variant['machines
     bounds: {},
     machines: { [model]: change },
   }
-  return (await check(spaceOf(model, bounds, variant), { request: { model, bounds } })).verdict
+  return (await exploreSpace(spaceOf(model, bounds, variant), { request: { model, bounds } })).verdict
 }
 
 const onGetData = (transition: object) =>

@@ -12,8 +12,8 @@ interface FoundViolation {
   readonly steps: number
 }
 
-/** A system, as little as it takes. */
-export interface SimpleSystem {
+/** A model, as little as it takes. */
+export interface SimpleModel {
   initial(): readonly unknown[]
   /** What follows from a state, and whether by a fault, or what else the way to the goal may not go by. */
   steps(state: unknown): Iterable<{ readonly after: unknown; readonly isFault: boolean }>
@@ -51,30 +51,29 @@ export interface SimpleResult {
 }
 
 /** @param max states after which no further level is begun */
-export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
+export function explore(model: SimpleModel, max = Infinity): SimpleResult {
   const states = new Map<string, VisitedState>()
   const found: FoundViolation[] = []
   const add = (state: unknown, depth: number): string => {
     const key = keyOf(state)
     if (states.has(key)) return key
     states.set(key, { state, depth, next: [] })
-    for (const rule of system.broken(state)) found.push({ kind: 'invariant', rule, steps: depth })
+    for (const rule of model.broken(state)) found.push({ kind: 'invariant', rule, steps: depth })
     return key
   }
   const expand = ({ state, depth, next }: VisitedState): void => {
     let isStuck = true
-    for (const { after, isFault } of system.steps(state)) {
+    for (const { after, isFault } of model.steps(state)) {
       isStuck = false
       const key = add(after, depth + 1)
       if (!isFault) next.push(key)
     }
-    const refused = system.refused(state)
+    const refused = model.refused(state)
     if (refused !== null) found.push({ kind: 'invariant', rule: refused, steps: depth })
-    else if (isStuck && !system.mayEnd(state))
-      found.push({ kind: 'deadlock', rule: 'deadlock', steps: depth })
+    else if (isStuck && !model.mayEnd(state)) found.push({ kind: 'deadlock', rule: 'deadlock', steps: depth })
   }
 
-  for (const state of system.initial()) add(state, 0)
+  for (const state of model.initial()) add(state, 0)
   const levels: number[] = []
   let level = [...states.values()]
   while (level.length > 0) {
@@ -90,12 +89,12 @@ export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
     }
     level = [...states.values()].slice(before)
   }
-  return { states, levels, found: found.length > 0 ? found : outOfReach(system, states), isWhole: true }
+  return { states, levels, found: found.length > 0 ? found : outOfReach(model, states), isWhole: true }
 }
 
 /** The states nearest to the first from which the goal is out of reach; the first, where all is never done. */
 function outOfReach(
-  { goal }: SimpleSystem,
+  { goal }: SimpleModel,
   states: ReadonlyMap<string, VisitedState>,
 ): readonly FoundViolation[] {
   if (goal === undefined) return []

@@ -5,7 +5,7 @@
 import type { Invariant } from '../../../src/check/model/model.js'
 import type { Network, NetworkState, WorldStep } from '../../../src/check/model/network.js'
 import type { AnyModel } from '../../../src/check/model/space.js'
-import type { SimpleSystem } from './simple-explorer.js'
+import type { SimpleModel } from './simple-explorer.js'
 
 export type AnyNetwork = Network<unknown, unknown, unknown, unknown, unknown, unknown>
 
@@ -34,7 +34,7 @@ interface Arrival {
   readonly to: number
 }
 
-export function simpleNetwork(network: AnyNetwork): SimpleSystem {
+export function simpleNetwork(network: AnyNetwork): SimpleModel {
   const { mail, invariants, goal, replaced = [], refusalRule = '' } = network
   const all = network.processes.map((_, process) => process)
   const viewsOf = ({ locals }: Whole) => locals.map((local, process) => network.view(process, local))
@@ -218,7 +218,7 @@ export function simpleNetwork(network: AnyNetwork): SimpleSystem {
 }
 
 /** A model of four functions is obvious enough. */
-export function simpleModel(model: AnyModel): SimpleSystem {
+export function simpleModel(model: AnyModel): SimpleModel {
   const { goal } = model
   return {
     initial: () => model.initial(),

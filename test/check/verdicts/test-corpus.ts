@@ -1,6 +1,6 @@
 /** The corpus of protocol changes, and a test for each. */
 import test from 'ava'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { addedStates } from './corpus/added-states.js'
 import { answered } from './corpus/answers.js'
 import { type Case, variantOf } from './corpus/case.js'
@@ -49,7 +49,7 @@ export function testCase(each: Case): void {
   const { change, why, model, verdict, rule } = each
   test.serial(`${change}: ${[verdict, rule].filter(Boolean).join(' ')}, as ${why}`, async (t) => {
     const bounds = boundsOf(model, each.bounds)
-    const result = await check(spaceOf(model, bounds, variantOf(each)), { request: { model, bounds } })
+    const result = await exploreSpace(spaceOf(model, bounds, variantOf(each)), { request: { model, bounds } })
     t.is(result.verdict, verdict)
     if (rule !== undefined) t.is(result.violations[0]?.violation.rule, rule)
   })

@@ -3,10 +3,10 @@
 import test from 'ava'
 import { isComparison } from '../../../src/check/model/model.js'
 import type { AnyModel } from '../../../src/check/model/space.js'
-import type { StepViolation } from '../../../src/check/systems/statements.js'
-import { subsystems } from '../../../src/check/systems/subsystems.js'
+import type { StepViolation } from '../../../src/check/models/statements.js'
+import { subsystems } from '../../../src/check/models/subsystems.js'
 import { runsWholeLists } from '../../support/runs.js'
-import { explore } from '../systems/explore-system.js'
+import { explore } from '../models/explore-model.js'
 import { variantOf } from './corpus/case.js'
 import { corpus } from './test-corpus.js'
 

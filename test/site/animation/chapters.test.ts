@@ -2,7 +2,7 @@
 // runner: computes, large
 import test from 'ava'
 import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
-import { systems } from '../../../src/check/systems/systems-table.js'
+import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { chapters } from '../../../src/site/animation/chapters/index.js'
 import { counterexampleStory } from '../../../src/site/animation/opened/counterexample-story.js'
 import type { Frame, Picture } from '../../../src/site/animation/picture.js'
@@ -127,7 +127,7 @@ test('two holders: the shortest way that the checker finds, and only one of them
   t.is(endOf(3).tree!.find(({ path }) => path === '/report')!.data, '2')
   t.is(beliefs(endOf(3)), ',I hold the lock')
 
-  const lock = systems.find(({ name }) => name === 'lock')!
+  const lock = builtInModels.find(({ name }) => name === 'lock')!
   const usual = Object.entries(lock.bounds).map(([bound, { default: value }]) => [bound, value])
   const request = { model: 'lock', bounds: { ...Object.fromEntries(usual), alone: true } }
   const page = { request, maxStates: 10_000, now: () => performance.now(), onProgress: () => {} }

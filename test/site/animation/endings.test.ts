@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { variant as ackEarly } from '../../../docs/examples/ack-early.js'
 import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { shippedVariants } from '../../../src/check/variants/shipped-variants.js'
 import type { Story } from '../../../src/site/animation/chapters/chapter.js'
 import { servingEnsemble } from '../../../src/site/animation/chapters/ensembles.js'
@@ -62,15 +62,15 @@ test('every known bug of an ensemble has true captions and a true ending', (t) =
 
 for (const id of ['zookeeper-3911', 'zookeeper-4785', 'acks-outlive-connection'])
   test(`“Can you lose a write?” with ${id}: the ending says how to lose it, and that works`, async (t) => {
-    const system = systemNamed('ensemble')!
+    const model = findModel('ensemble')!
     const usual = Object.fromEntries(
-      Object.entries(system.bounds).map(([name, bound]) => [name, bound.default]),
+      Object.entries(model.bounds).map(([name, bound]) => [name, bound.default]),
     )
     const bounds = { ...usual, epochs: 2, transactions: 1, crashes: 1, history: 1 }
     const variant = shippedVariants.find((each) => each.id === id)
     const options = { request: { model: 'ensemble', bounds }, maxStates: 1e6, now: Date.now, onProgress() {} }
     const story = counterexampleStory(
-      (await exploreAlone(system.make(bounds, variant), options)).found!,
+      (await exploreAlone(model.make(bounds, variant), options)).found!,
       variant,
     )
     t.regex(story.scenes.at(-1)!.text, /every server ends up without the write/)

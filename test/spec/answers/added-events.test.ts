@@ -8,7 +8,7 @@ import { forward, type LeaderContext, type LeaderEvent } from '../../../spec/bro
 import { named } from '../../../spec/notation/named.js'
 import { add, bring, chain, newPacket, patch } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { summaryRows } from '../../../src/check/report/format-result.js'
 import { type Bounds, boundsOf, spaceOf } from '../../check/verdicts/compared-models.js'
 import { exampleVariant } from '../../support/example-variant.js'
@@ -19,7 +19,7 @@ const leader = named<LeaderContext, LeaderEvent>()
 async function explore(change: Partial<Variant>, given: Bounds = {}) {
   const variant = { id: 'added', title: 'added events', forbidden: [], bounds: {}, machines: {}, ...change }
   const request = { model: 'answers', bounds: boundsOf('answers', { requests: 1, crashes: 0, ...given }) }
-  const result = await check(spaceOf('answers', request.bounds, variant), { request })
+  const result = await exploreSpace(spaceOf('answers', request.bounds, variant), { request })
   const limit = new Map(summaryRows(request, result)).get('limit')
   return { verdict: result.verdict, ...result.violations[0]?.violation, limit }
 }

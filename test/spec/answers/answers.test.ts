@@ -4,13 +4,13 @@ import test from 'ava'
 import { type AnswersContext, answersMachine, newAnswers } from '../../../spec/answers/answers-machine.js'
 import { defineVariant, patch } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { answers, type AnswersBounds } from '../../../src/check/systems/answers-system.js'
+import { answers, type AnswersBounds } from '../../../src/check/models/answers-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { compilePure } from '../../../src/core/machine/compile-pure.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 
 const explore = (bounds: Partial<AnswersBounds>, variant?: Variant) =>
-  check(networkSpace(answers(bounds, variant)), { request: { model: 'answers', bounds: {} } })
+  exploreSpace(networkSpace(answers(bounds, variant)), { request: { model: 'answers', bounds: {} } })
 
 const bounded: Readonly<Record<string, Partial<AnswersBounds>>> = {
   'two clients ask twice': { crashes: 0 },

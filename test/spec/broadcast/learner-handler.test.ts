@@ -11,7 +11,7 @@ import {
 } from '../../../spec/broadcast/learner-handler-machine.js'
 import type { LeaderContext } from '../../../spec/broadcast/leader-context.js'
 import { allTransitions, chartOf } from '../../../src/diagram/chart.js'
-import { machinesOf } from '../../../src/check/systems/ensemble-system.js'
+import { machinesOf } from '../../../src/check/models/ensemble-model.js'
 import { walkEnsemble, watched } from '../../support/ensemble-walks.js'
 
 const turns = allTransitions(chartOf(learnerHandlerMachine))

@@ -1,5 +1,5 @@
 /** Searches a small model of the build that contains this module. Unlike `check`, it doesn't finish the violation's level. */
-import { subsystems } from '../../../src/check/systems/subsystems.js'
+import { subsystems } from '../../../src/check/models/subsystems.js'
 import { canonical } from '../../../src/check/values/canonical.js'
 
 const bounds = {

@@ -8,7 +8,7 @@ import { majority, type QuorumSystem, weighted } from '../../../spec/quorum/quor
 import { followRound, joinRound } from '../../../spec/election/election-actions.js'
 import { isLagging } from '../../../spec/election/election-guards.js'
 import { type ElectionMachine, electionMachine } from '../../../spec/election/election-machine.js'
-import { boundedElection, type ElectionBounds } from '../../../src/check/systems/bounded-election.js'
+import { boundedElection, type ElectionBounds } from '../../../src/check/models/bounded-election.js'
 import type { ElectionContext, ElectionEvent, On } from '../../../spec/election/election-types.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { explore } from './explore-election.js'

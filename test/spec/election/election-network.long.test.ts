@@ -3,7 +3,7 @@
 import test from 'ava'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
-import { boundedElection, type ElectionBounds } from '../../../src/check/systems/bounded-election.js'
+import { boundedElection, type ElectionBounds } from '../../../src/check/models/bounded-election.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { explore, type State } from './explore-election.js'
 

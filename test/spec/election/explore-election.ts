@@ -2,7 +2,7 @@
 import type { ElectionLocal } from '../../../spec/election/process-state.js'
 import type { ElectionNetworkStep } from '../../../spec/election/election-network.js'
 import type { ElectionEvent } from '../../../spec/election/election-types.js'
-import type { boundedElection, BoundedElectionWorld } from '../../../src/check/systems/bounded-election.js'
+import type { boundedElection, BoundedElectionWorld } from '../../../src/check/models/bounded-election.js'
 import {
   knownInvariants,
   pairInvariants,

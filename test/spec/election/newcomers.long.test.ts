@@ -4,7 +4,7 @@ import test from 'ava'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import type { OwnHistory } from '../../../spec/election/election-types.js'
 import { majority } from '../../../spec/quorum/quorum.js'
-import { boundedElection } from '../../../src/check/systems/bounded-election.js'
+import { boundedElection } from '../../../src/check/models/bounded-election.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { explore, type State } from './explore-election.js'
 

@@ -4,7 +4,7 @@ import test from 'ava'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
 import type { electionMachine } from '../../../spec/election/election-machine.js'
 import type { ElectionContext, ElectionEvent, On, Vote } from '../../../spec/election/election-types.js'
-import type { ComposedBounds } from '../../../src/check/systems/ensemble-bounds.js'
+import type { ComposedBounds } from '../../../src/check/models/ensemble-bounds.js'
 import type { ComposedLocal } from '../../../spec/ensemble/composed-server.js'
 import { newServer, type Server, stepServer } from '../../../spec/ensemble/ensemble-server.js'
 import { patch } from '../../../spec/variants/patch.js'
@@ -12,11 +12,11 @@ import { provide } from '../../../spec/variants/provide.js'
 import { type Variant } from '../../../spec/variants/variant.js'
 import { variant as acknowledgedTooSoon } from '../../../spec/variants/zookeeper-3911.js'
 import { variant as keptMemory } from '../../../spec/variants/zookeeper-2845.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { composed } from '../../../src/check/systems/composed-system.js'
-import { ensemble, machinesOf } from '../../../src/check/systems/ensemble-system.js'
-import { variantOf } from '../../check/systems/explore-system.js'
+import { composed } from '../../../src/check/models/composed-model.js'
+import { ensemble, machinesOf } from '../../../src/check/models/ensemble-model.js'
+import { variantOf } from '../../check/models/explore-model.js'
 import { specEnsemble } from '../broadcast/store-of.js'
 import { projections, type Walks } from './projection.js'
 
@@ -43,7 +43,7 @@ const bounded: Readonly<
 
 for (const [name, { bounds, distinct }] of Object.entries(bounded)) {
   test(`ENSEMBLE-40 to ENSEMBLE-47, BROADCAST-70 to BROADCAST-85: hold in every state of ${name}`, async (t) => {
-    const result = await check(networkSpace(composed(bounds)), { request })
+    const result = await exploreSpace(networkSpace(composed(bounds)), { request })
     t.deepEqual(
       result.violations.map(({ violation }) => `${violation.rule}: ${violation.found}`),
       [],
@@ -60,7 +60,7 @@ test('ENSEMBLE-42, ENSEMBLE-43: a leader is lost after its write, and another on
 })
 
 async function firstBroken(bounds: Partial<ComposedBounds>, variant: Variant): Promise<string | undefined> {
-  const { violations } = await check(networkSpace(composed(bounds, variant)), { request })
+  const { violations } = await exploreSpace(networkSpace(composed(bounds, variant)), { request })
   return violations[0]?.violation.rule
 }
 
@@ -81,7 +81,9 @@ test('BROADCAST-85: fails where learners do not accept a new epoch', async (t) =
 
 test('ENSEMBLE-41: fails where a server settles, and its election says that it leads whatever it is on', async (t) => {
   const lead = provide<typeof electionMachine>({ guards: { isMyself: () => true } })
-  const { violations } = await check(networkSpace(composed({}, variantOf('election', lead))), { request })
+  const { violations } = await exploreSpace(networkSpace(composed({}, variantOf('election', lead))), {
+    request,
+  })
   t.true(['ENSEMBLE-41', 'ELECTION-85'].includes(violations[0]?.violation.rule ?? ''))
 })
 

@@ -12,7 +12,7 @@ import {
   stepServer,
 } from '../../../spec/ensemble/ensemble-server.js'
 import { named } from '../../../spec/notation/named.js'
-import { machinesOf } from '../../../src/check/systems/ensemble-system.js'
+import { machinesOf } from '../../../src/check/models/ensemble-model.js'
 import { refusalOf } from '../../../src/check/variants/refused-changes.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
 import { tooLate, variant as farewell } from '../../check/changes/farewell.js'

@@ -6,15 +6,15 @@ import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
-import { composedWithin } from '../../../src/check/systems/composed-system.js'
+import { composedWithin } from '../../../src/check/models/composed-model.js'
 import {
-  type Bounds,
+  type EnsembleBounds,
   type ComposedBounds,
   defaultComposedBounds,
-} from '../../../src/check/systems/ensemble-bounds.js'
-import { check } from '../../../src/check/io/explore-space.js'
+} from '../../../src/check/models/ensemble-bounds.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { ensembleOf, machinesOf } from '../../../src/check/systems/ensemble-system.js'
+import { ensembleOf, machinesOf } from '../../../src/check/models/ensemble-model.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { allTransitions, chartOf, type ChartTransition } from '../../../src/diagram/chart.js'
 import { walkEnsemble, watched } from '../../support/ensemble-walks.js'
@@ -22,7 +22,7 @@ import { walkEnsemble, watched } from '../../support/ensemble-walks.js'
 const machines = { server: serverMachine, follower: followerMachine, leader: leaderMachine }
 
 /** Bounds that between them have everything happen. */
-const everything: readonly Partial<Bounds>[] = [
+const everything: readonly Partial<EnsembleBounds>[] = [
   { history: 1, epochs: 4, transactions: 3, crashes: 3, partitions: 2, snapshots: 1, errors: 1 },
   { servers: 2, observers: 1, epochs: 3, transactions: 3, crashes: 2, partitions: 1, errors: 1 },
   { servers: 2, observers: 1, epochs: 2, transactions: 3, crashes: 1, snap: true },
@@ -99,7 +99,7 @@ const untaken: Readonly<Record<string, string>> = {
 }
 
 /** Bounds within which, together, every rule has its turn. */
-const together: readonly Partial<Bounds & { readonly counterLimit: number }>[] = [
+const together: readonly Partial<EnsembleBounds & { readonly counterLimit: number }>[] = [
   { servers: 2, epochs: 1, transactions: 2, crashes: 0, counterLimit: 2 },
   { servers: 2, epochs: 1, transactions: 1, forwarded: 1, crashes: 0, counterLimit: 2 },
   { history: 1, epochs: 2, transactions: 1, crashes: 1 },
@@ -144,7 +144,10 @@ test('every transition of each machine is taken, or it is said why not', async (
     ),
   ]
   for (const space of spaces) {
-    const { verdict } = await check(space, { request: { model: 'ensemble', bounds: {} }, maxStates: 150_000 })
+    const { verdict } = await exploreSpace(space, {
+      request: { model: 'ensemble', bounds: {} },
+      maxStates: 150_000,
+    })
     t.true(verdict === 'holds' || verdict === 'unfinished')
   }
   const isTaken = (id: string, { source, event, guard, actions }: ChartTransition): boolean =>

@@ -3,17 +3,19 @@
 import test from 'ava'
 import { assign } from 'xstate'
 import type { FollowerContext } from '../../../spec/broadcast/follower-actions.js'
-import type { Bounds } from '../../../src/check/systems/ensemble-bounds.js'
+import type { EnsembleBounds } from '../../../src/check/models/ensemble-bounds.js'
 import { patch } from '../../../spec/variants/patch.js'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant } from '../../../spec/variants/variant.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { ensemble } from '../../../src/check/models/ensemble-model.js'
 
 const held = `${[51, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 85].map((rule) => `BROADCAST-${rule}`).join(', ')}`
 
-const bounded: Readonly<Record<string, { readonly bounds: Partial<Bounds>; readonly distinct: number }>> = {
+const bounded: Readonly<
+  Record<string, { readonly bounds: Partial<EnsembleBounds>; readonly distinct: number }>
+> = {
   'a first election and a write': { bounds: { epochs: 1, crashes: 0 }, distinct: 2_679 },
   'a past, a write, a crash': { bounds: { history: 1, epochs: 1 }, distinct: 20_010 },
   'two elections and a cut link': {
@@ -34,7 +36,7 @@ const bounded: Readonly<Record<string, { readonly bounds: Partial<Bounds>; reado
 
 for (const [name, { bounds, distinct }] of Object.entries(bounded)) {
   test(`${held}: hold in every state of ${name}`, async (t) => {
-    const result = await check(networkSpace(ensemble(bounds)), {
+    const result = await exploreSpace(networkSpace(ensemble(bounds)), {
       request: { model: 'ensemble', bounds: {} },
     })
     t.deepEqual(
@@ -48,7 +50,9 @@ for (const [name, { bounds, distinct }] of Object.entries(bounded)) {
 
 test(`BROADCAST-36, ${held}: hold where proposals and commits wait for UPTODATE`, async (t) => {
   const bounds = { history: 1, epochs: 1, transactions: 1, crashes: 1, holdsBack: true }
-  const result = await check(networkSpace(ensemble(bounds)), { request: { model: 'ensemble', bounds: {} } })
+  const result = await exploreSpace(networkSpace(ensemble(bounds)), {
+    request: { model: 'ensemble', bounds: {} },
+  })
   t.deepEqual(
     result.violations.map(({ violation }) => violation.found),
     [],
@@ -60,8 +64,8 @@ test(`BROADCAST-36, ${held}: hold where proposals and commits wait for UPTODATE`
 test('with symmetry and without, the verdict is the same; without, there are more states', async (t) => {
   const bounds = { history: 1, epochs: 1, crashes: 0, symmetry: true }
   const request = { model: 'ensemble', bounds: {} }
-  const reduced = await check(networkSpace(ensemble(bounds)), { request })
-  const whole = await check(networkSpace(ensemble(bounds), { symmetry: false }), { request })
+  const reduced = await exploreSpace(networkSpace(ensemble(bounds)), { request })
+  const whole = await exploreSpace(networkSpace(ensemble(bounds), { symmetry: false }), { request })
   t.is(reduced.verdict, whole.verdict)
   t.true(whole.distinct > 4 * reduced.distinct, `${whole.distinct} and ${reduced.distinct}`)
 })
@@ -79,7 +83,7 @@ test('BROADCAST-85: fails where learners do not accept a new epoch', async (t) =
     },
   })
   const space = networkSpace(ensemble({ epochs: 2, transactions: 0, crashes: 0 }, variant))
-  const { violations } = await check(space, { request: { model: 'ensemble', bounds: {} } })
+  const { violations } = await exploreSpace(space, { request: { model: 'ensemble', bounds: {} } })
   t.is(violations[0]?.violation.rule, 'BROADCAST-85')
 })
 
@@ -101,7 +105,7 @@ test('BROADCAST-79: fails where a learner takes its current epoch back', async (
     },
   })
   const space = networkSpace(ensemble({ history: 1, epochs: 1, crashes: 0 }, variant))
-  const { violations } = await check(space, { request: { model: 'ensemble', bounds: {} } })
+  const { violations } = await exploreSpace(space, { request: { model: 'ensemble', bounds: {} } })
   t.is(violations[0]?.violation.found, 'currentEpoch went from 1 to 0')
 })
 
@@ -118,7 +122,7 @@ test('BROADCAST-28: fails where a leader does not wait for a quorum that accepts
     },
   })
   const space = networkSpace(ensemble({ epochs: 2, transactions: 0, crashes: 1 }, variant))
-  const { violations } = await check(space, { request: { model: 'ensemble', bounds: {} } })
+  const { violations } = await exploreSpace(space, { request: { model: 'ensemble', bounds: {} } })
   t.is(violations[0]?.violation.rule, 'BROADCAST-28')
 })
 
@@ -131,7 +135,7 @@ test('BROADCAST-85: fails where a leader that serves logs nothing, so that nothi
     machines: { leader: patch({ states: { broadcast: { on: { LOG: { '#1': null } } } } }) },
   })
   const space = networkSpace(ensemble({ servers: 2, epochs: 1, crashes: 0 }, variant))
-  const { violations } = await check(space, { request: { model: 'ensemble', bounds: {} } })
+  const { violations } = await exploreSpace(space, { request: { model: 'ensemble', bounds: {} } })
   t.is(violations[0]?.violation.rule, 'BROADCAST-85')
 })
 
@@ -139,7 +143,7 @@ test('BROADCAST-85: fails where a leader that serves logs nothing, so that nothi
 const shortEpochs = { servers: 2, epochs: 2, transactions: 2, crashes: 0, counterLimit: 2 }
 
 test('BROADCAST-51: a leader whose counters are used up stops leading, and a new epoch begins', async (t) => {
-  const result = await check(networkSpace(ensemble(shortEpochs)), {
+  const result = await exploreSpace(networkSpace(ensemble(shortEpochs)), {
     request: { model: 'ensemble', bounds: {} },
   })
   t.deepEqual(
@@ -158,7 +162,7 @@ test('BROADCAST-51: fails where a leader continues beyond its counters', async (
     machines: { leader: patch({ states: { broadcast: { on: { CLIENT: { '#1': null } } } } }) },
   })
   const space = networkSpace(ensemble(shortEpochs, variant))
-  const { violations } = await check(space, { request: { model: 'ensemble', bounds: {} } })
+  const { violations } = await exploreSpace(space, { request: { model: 'ensemble', bounds: {} } })
   t.is(violations[0]?.violation.rule, 'BROADCAST-51')
   t.is(violations[0]?.violation.found, '0x100000002 is proposed, whose counter no transaction gets')
 })

@@ -1,7 +1,7 @@
 /** What two networks of an ensemble have in common: what is on disk, and what the world knows; not who looks for whom. */
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import type { BudgetedWorld } from '../../../src/check/systems/ensemble-bounds.js'
-import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import type { BudgetedWorld } from '../../../src/check/models/ensemble-bounds.js'
+import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
 import type { Network } from '../../../src/check/model/network.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
@@ -54,7 +54,7 @@ export async function projections<Local extends object>(
     await walk(networkSpace(watched), { request, ...walks })
     return seen
   }
-  const { exhausted } = await check(networkSpace(watched), { request })
+  const { exhausted } = await exploreSpace(networkSpace(watched), { request })
   if (!exhausted) throw new Error('not all states were looked at')
   return seen
 }

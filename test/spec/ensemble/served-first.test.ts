@@ -8,7 +8,7 @@ import { named } from '../../../spec/notation/named.js'
 import type { QuorumRules } from '../../../spec/quorum/quorum.js'
 import { bring, chain, patch } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { type Bounds, boundsOf, spaceOf } from '../../check/verdicts/compared-models.js'
 
 const { when } = named<FollowerContext, FollowerEvent>()
@@ -37,7 +37,9 @@ const quorums: QuorumRules = { epoch: ({ length }) => length === 2, write: ({ le
 
 async function explore(model: string, given: Bounds, variant: Variant) {
   const bounds = boundsOf(model, { servers: 2, crashes: 0, ...given })
-  const { verdict, violations } = await check(spaceOf(model, bounds, variant), { request: { model, bounds } })
+  const { verdict, violations } = await exploreSpace(spaceOf(model, bounds, variant), {
+    request: { model, bounds },
+  })
   return { verdict, ...violations[0]?.violation }
 }
 

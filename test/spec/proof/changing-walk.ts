@@ -5,8 +5,8 @@ import type { World } from '../../../spec/ensemble/ensemble-world.js'
 import { Random } from '../../../src/base/random/random.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { NetworkStepper } from '../../../src/check/spaces/network-stepper.js'
-import { mappedChangingNetwork } from '../../../src/check/systems/changing-refinement-system.js'
-import type { RefinedWorld } from '../../../src/check/systems/mapped-network.js'
+import { mappedChangingNetwork } from '../../../src/check/models/changing-refinement-model.js'
+import type { RefinedWorld } from '../../../src/check/models/mapped-network.js'
 
 const sids = [1, 2, 3, 4, 5]
 const length = 600

@@ -1,9 +1,9 @@
 /** Which changes of the corpus leave the proof. `src/check/README.md` has the sums. */
 // runner: computes, alone
 import test from 'ava'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { refinementName, refinementRule } from '../../../src/check/proof/within-proof.js'
-import { refinementSystem } from '../../../src/check/systems/systems-table.js'
+import { refinementModel } from '../../../src/check/models/built-in-models.js'
 import { boundsOf } from '../../check/verdicts/compared-models.js'
 import { type Case, variantOf } from '../../check/verdicts/corpus/case.js'
 import { atNight, rotate } from '../../support/skips.js'
@@ -24,7 +24,7 @@ for (const [declare, each] of declared)
   declare(`PROOF-55: ${each.change}: ${outcomeOf(each)}`, async (t) => {
     const isLeaving = outcomeOf(each) === leaves
     const bounds = boundsOf('ensemble', { ...each.bounds, ...smallerBounds[each.change] })
-    const { violations, exhausted } = await check(refinementSystem.make(bounds, variantOf(each)), {
+    const { violations, exhausted } = await exploreSpace(refinementModel.make(bounds, variantOf(each)), {
       request: { model: refinementName, bounds },
       maxStates: stateLimits[each.change],
       // A packet without a rule ends its path. A departure may lie on another one.

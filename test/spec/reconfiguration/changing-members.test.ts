@@ -18,16 +18,16 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import {
   reconfiguration,
   type ReconfigurationBounds,
-} from '../../../src/check/systems/reconfiguration/reconfiguration-system.js'
-import { electing } from '../../../src/check/systems/reconfiguration/electing-system.js'
+} from '../../../src/check/models/reconfiguration/reconfiguration-model.js'
+import { electing } from '../../../src/check/models/reconfiguration/electing-model.js'
 import { runEnsembleScenario } from '../../support/scenario/played.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
-import { systemNamed } from '../../../src/check/systems/systems-table.js'
+import { findModel } from '../../../src/check/models/built-in-models.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 
 const explore = (bounds: Partial<ReconfigurationBounds>, variant?: Variant, symmetry = true) =>
-  check(networkSpace(reconfiguration(bounds, variant), { symmetry }), {
+  exploreSpace(networkSpace(reconfiguration(bounds, variant), { symmetry }), {
     request: { model: 'reconfiguration', bounds: {} },
   })
 
@@ -130,16 +130,16 @@ test('BROADCAST-71: a promoted observer that stored its epoch first leads withou
 
 test('RECONFIGURATION-43: fails where an election ignores the pending members', async (t) => {
   const hasQuorum = inElection.when((context) => isEnoughToJoin(context, supportersOfProposal(context)))
-  const model = systemNamed('election')!
+  const model = findModel('election')!
   const bounds = { ...defaultsOf(model), servers: 2, pending: true }
   const space = model.make(bounds, mistake({ election: provide({ guards: { hasQuorum } }) }))
-  const { violations } = await check(space, { request: { model: model.name, bounds } })
+  const { violations } = await exploreSpace(space, { request: { model: model.name, bounds } })
   t.is(violations[0]?.violation.rule, 'ELECTION-82')
 })
 
 test('ELECTION-77: with elections message by message, a server needs a new round for new members', async (t) => {
   const run = (variant?: Variant) =>
-    check(networkSpace(electing({ servers: 1, added: 1, transactions: 0 }, variant)), {
+    exploreSpace(networkSpace(electing({ servers: 1, added: 1, transactions: 0 }, variant)), {
       request: { model: 'composed', bounds: {} },
     })
   t.is((await run()).verdict, 'holds')

@@ -2,10 +2,10 @@
 // runner: computes, large
 import test from 'ava'
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { ReconfigurationBounds } from '../../../src/check/systems/reconfiguration/reconfiguration-system.js'
+import type { ReconfigurationBounds } from '../../../src/check/models/reconfiguration/reconfiguration-model.js'
 import { variant as firstVersionEarly } from '../../check/changes/first-version-early.js'
 import { variant as oneJoinerSuffices } from '../../check/changes/one-joiner-suffices.js'
-import { exploreReconfiguration } from '../../check/systems/explore-reconfiguration.js'
+import { exploreReconfiguration } from '../../check/models/explore-reconfiguration.js'
 
 /** The first rule that fails, or `none` after all states. */
 async function findBroken(bounds: Partial<ReconfigurationBounds>, variant: Variant): Promise<string> {

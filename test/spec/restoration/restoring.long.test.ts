@@ -4,7 +4,7 @@ import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { variant as byLeader } from '../../../spec/variants/result-by-leader.js'
 import { variant as oldLog } from '../../../spec/variants/old-log-beside-restored.js'
-import type { RestorationBounds } from '../../../src/check/systems/restoration/restoration-system.js'
+import type { RestorationBounds } from '../../../src/check/models/restoration/restoration-model.js'
 import { exploreRestorations, when } from '../../support/restorations.js'
 
 const larger: readonly Partial<RestorationBounds>[] = [

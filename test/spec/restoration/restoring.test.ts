@@ -3,7 +3,7 @@
 import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant } from '../../../spec/variants/variant.js'
-import type { RestorationBounds } from '../../../src/check/systems/restoration/restoration-system.js'
+import type { RestorationBounds } from '../../../src/check/models/restoration/restoration-model.js'
 import { exploreRestorations, when } from '../../support/restorations.js'
 
 const bounded: Readonly<Record<string, Partial<RestorationBounds>>> = {

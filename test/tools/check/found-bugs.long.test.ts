@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { knownBugs, readStateCounts } from '../../../tools/check/known-bugs.js'
 import { bugFolder, root } from '../../../tools/checkout.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { atNight, skip } from '../../support/skips.js'
@@ -23,7 +23,7 @@ for (const id of knownBugs()) {
   const declare = distinct > quick ? atNight(test) : test
   const kept = readCounterexampleFile(join(bugFolder, `${id}.txt`))
   declare(`${id}: the checker finds it at its bounds, in ${kept.steps.length} steps`, async (t) => {
-    const { violations } = await check(await spaceOf(kept.request), { request: kept.request })
+    const { violations } = await exploreSpace(await spaceOf(kept.request), { request: kept.request })
     t.is(violations[0]?.violation.rule, kept.violation.rule)
     t.is(violations[0]?.steps.length, kept.steps.length)
   })

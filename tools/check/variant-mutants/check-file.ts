@@ -1,7 +1,7 @@
 /** Runs `zoospec check --variant FILE --no-beyond` in this thread, silently, and only up to the first violation. */
 import { noPaint } from '../../../src/base/text/colors.js'
 import { engine, type Engine } from '../../../src/check/io/engine.js'
-import { check } from '../../../src/check/io/explore-space.js'
+import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { checkWith } from '../../../src/cli/check/check-command.js'
 import type { Output } from '../../../src/cli/terminal/output.js'
@@ -20,7 +20,7 @@ class EarlyOutcome extends Error {
 const inThisThread: Engine = {
   ...engine,
   async runCheck(request, { states: maxStates }, _onProgress, signal) {
-    const result = await check(await spaceOf(request), { request, maxStates, signal })
+    const result = await exploreSpace(await spaceOf(request), { request, maxStates, signal })
     if (result.verdict === 'violated' || result.verdict === 'failed') throw new EarlyOutcome(result.verdict)
     return result
   },

@@ -20,8 +20,8 @@ const rows: readonly (readonly [because: string, family: string, numbers: string
     'ENSEMBLE',
     '40 41 42 43 44 45 46 47',
   ],
-  ['it is an invariant of the spec, which test/check/systems checks', 'LOCK', '48'],
-  ['it is an invariant of the spec, which test/check/systems checks', 'TOPIC', '32'],
+  ['it is an invariant of the spec, which test/check/models checks', 'LOCK', '48'],
+  ['it is an invariant of the spec, which test/check/models checks', 'TOPIC', '32'],
   ['leases are right without it, only not in order', 'SEMAPHORE', '15'],
   [
     'it is a part of the proof, which test/check/proof checks as a whole',

@@ -1,7 +1,7 @@
 /** The message loop of a worker process in `check --cluster`. After a failure, the coordinator restarts the search as a new "attempt". */
 import { randomUUID } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
-import type { ClusterMessage, Mailboxes, Task } from '../../cluster/cluster-messages.js'
+import type { ClusterMessage, Mailboxes, ClusterTask } from '../../cluster/cluster-messages.js'
 import type { ClusterPart } from '../../cluster/cluster-part.js'
 import { InputError } from '../../model/input-error.js'
 import { standingIn } from '../checkpoint-files.js'
@@ -170,7 +170,7 @@ export class ClusterProcess {
     }
   }
 
-  private async taskOf(step: number): Promise<Task> {
+  private async taskOf(step: number): Promise<ClusterTask> {
     for (;;) {
       const found = this.steps.get(step)?.find((message) => message.kind === 'task')
       if (found !== undefined) return found.task

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type {
   ClusterMessage,
   Mailboxes,
-  Task,
+  ClusterTask,
   TaskResult,
   PartProgress,
 } from '../../cluster/cluster-messages.js'
@@ -226,7 +226,7 @@ export class Coordinator {
   }
 
   /** Lets all processes carry out a task, and waits for their results. */
-  private async ask(task: Task): Promise<readonly TaskResult[]> {
+  private async ask(task: ClusterTask): Promise<readonly TaskResult[]> {
     const { of, signal } = this.options
     const { run, step } = this
     this.results.clear()

@@ -1,7 +1,7 @@
 /** Executes the coordinator's tasks in a worker process of `check --cluster`, such as expanding one level of the breadth-first search. */
 import { join } from 'node:path'
 import { BackwardSearch, type Ints } from '../../cluster/backward-search.js'
-import type { ClusterMessage, Mailboxes, Task, TaskResult } from '../../cluster/cluster-messages.js'
+import type { ClusterMessage, Mailboxes, ClusterTask, TaskResult } from '../../cluster/cluster-messages.js'
 import { ClusterPart, type PartOptions, restoredPart, savedPart } from '../../cluster/cluster-part.js'
 import { type CoverageSummary, coveredByAll } from '../../coverage/coverage.js'
 import {
@@ -94,7 +94,7 @@ export class PartTasks {
     return new PartTasks(restoredPart(space, settings, run), options, [...standing.levels], standing)
   }
 
-  async carryOut(task: Task, step: number, attempt: Attempt): Promise<Partial<TaskResult>> {
+  async carryOut(task: ClusterTask, step: number, attempt: Attempt): Promise<Partial<TaskResult>> {
     const { part } = this
     switch (task.do) {
       case 'seed': {
@@ -131,7 +131,7 @@ export class PartTasks {
   }
 
   private async level(
-    { depth, save }: Extract<Task, { do: 'level' }>,
+    { depth, save }: Extract<ClusterTask, { do: 'level' }>,
     step: number,
     attempt: Attempt,
   ): Promise<Partial<TaskResult>> {

@@ -2,7 +2,7 @@
  * Memoizes the enabled actions of the ensemble model's environment (its "world": crashes, elections, clients). They depend on one `view` of
  * each server. The schedule generator asks several times for each state, and successive states differ in few fields.
  */
-import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
+import type { UnboundedEnsemble } from '../../../check/models/ensemble-model.js'
 import { readOf, watched } from '../../../check/values/watched.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 

@@ -11,8 +11,8 @@ import {
   type InitialDisks,
   initialDisksOf,
   requestsOf,
-} from '../../../check/systems/broadcast/initial-disks.js'
-import { unboundedEnsemble } from '../../../check/systems/ensemble-system.js'
+} from '../../../check/models/broadcast/initial-disks.js'
+import { unboundedEnsemble } from '../../../check/models/ensemble-model.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { cachedNetwork } from './cached-network.js'
 import { knownMistakes } from './mistaken-servers.js'

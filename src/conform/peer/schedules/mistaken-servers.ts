@@ -16,7 +16,7 @@ import {
   sendNewLeaderEarly,
   variant as earlyAfterSnapshot,
 } from '../../../../spec/variants/zookeeper-3104.js'
-import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
+import type { UnboundedEnsemble } from '../../../check/models/ensemble-model.js'
 import { shippedVariants } from '../../../check/variants/shipped-variants.js'
 import { compilePure } from '../../../core/machine/compile-pure.js'
 import { isSameValue } from '../../../core/machine/same-value.js'

@@ -7,7 +7,7 @@ import { sessionMachine } from '../../../../spec/session/session-machine.js'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import { InputError } from '../../../check/model/input-error.js'
 import { eventsApart } from '../../../check/variants/changed-events.js'
-import { variedService } from '../../../check/systems/varied/varied-service.js'
+import { variedService } from '../../../check/models/varied/varied-service.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 
 const testedMachines = ['tree', 'acl', 'permission', 'watches', 'watcher', 'watchLife', 'session', 'service']

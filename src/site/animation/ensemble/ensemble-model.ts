@@ -2,7 +2,7 @@
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { ModelRequest } from '../../../check/model/counterexample.js'
 import type { AnyModel } from '../../../check/model/space.js'
-import { systems } from '../../../check/systems/systems-table.js'
+import { builtInModels } from '../../../check/models/built-in-models.js'
 
 const many = 999
 const endless = {
@@ -17,9 +17,9 @@ const endless = {
 
 /** @param bounds of the ensemble's size; events are unlimited */
 export function endlessModel(name: string, bounds: ModelRequest['bounds'], variant?: Variant): AnyModel {
-  const system = systems.find((each) => each.name === name)!
-  const usual = Object.entries(system.bounds).map(([bound, { default: value }]) => [bound, value])
-  const limits = Object.entries(endless).filter(([bound]) => bound in system.bounds)
+  const model = builtInModels.find((each) => each.name === name)!
+  const usual = Object.entries(model.bounds).map(([bound, { default: value }]) => [bound, value])
+  const limits = Object.entries(endless).filter(([bound]) => bound in model.bounds)
   const all = { ...Object.fromEntries(usual), ...bounds, ...Object.fromEntries(limits) }
-  return system.make(all, variant).plain
+  return model.make(all, variant).plain
 }

@@ -4,8 +4,8 @@ import { epochOf, serverOf, zxidOf } from '../../../../spec/election/vote.js'
 import { majority } from '../../../../spec/quorum/quorum.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { networkSpace } from '../../../check/spaces/network-space.js'
-import { networkWithChecks } from '../../../check/systems/variant-checks.js'
-import { electionSystem } from '../../../check/systems/election-system.js'
+import { networkWithChecks } from '../../../check/models/variant-checks.js'
+import { electionModel } from '../../../check/models/election-model.js'
 
 /** A server's data on disk. Its sid is its position, from 1. */
 export interface Candidate {
@@ -34,7 +34,7 @@ const unbounded = { rounds: 99, crashes: 99, lapses: 0, epochs: 0, capacity: 1, 
 export function electionOf(candidates: readonly Candidate[]): AnyModel {
   const all = candidates.map((_, at) => at + 1)
   const ensemble = { quorums: [majority(all)], observers: [] }
-  const network = electionSystem({ ensemble, histories: candidates, ...unbounded })
+  const network = electionModel({ ensemble, histories: candidates, ...unbounded })
   const servers = all.map((sid) => serverOf(sid, ensemble))
   return networkSpace(networkWithChecks(network, undefined, { election: (state) => [{ servers, ...state }] }))
     .plain

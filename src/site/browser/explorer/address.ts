@@ -1,5 +1,5 @@
 /** Encodes the state explorer's model and path in the URL fragment, and parses them back, so that a link reproduces the path. */
-import { type Setup, systemOf, usualSetup } from './setup.js'
+import { type Setup, builtInModelOf, usualSetup } from './setup.js'
 
 export interface Address {
   readonly setup: Setup
@@ -29,7 +29,7 @@ export function writeAddress({ setup, start, choices, at }: Address): string {
 export function readAddress(hash: string): Address {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const setup = usualSetup(fields.get('model') ?? 'ensemble')
-  const known = systemOf(setup.model).bounds
+  const known = builtInModelOf(setup.model).bounds
   const bounds = Object.entries(setup.bounds).map(([name, usual]) => {
     const given = fields.get(name)
     if (given === null) return [name, usual]

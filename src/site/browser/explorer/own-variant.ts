@@ -1,7 +1,7 @@
 /** Dynamically imports the user's protocol variant in the browser. The local web server of `zoospec explore --variant` serves it as a module. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { changedMachines, modelsFor } from '../../../check/model/model-options.js'
-import { systems } from '../../../check/systems/systems-table.js'
+import { builtInModels } from '../../../check/models/built-in-models.js'
 import { type Setup, usualSetup } from './setup.js'
 import { isFile, variants } from './shipped-variants.js'
 
@@ -23,7 +23,7 @@ export function setupOf(name: string): Setup | null {
   const variant = variants.get(name)
   if (variant === undefined) return null
   const { model: named, ...given } = variant.bounds as Readonly<Record<string, number | boolean | string>>
-  const [shown] = modelsFor(systems, changedMachines(variant), Object.keys(given))
+  const [shown] = modelsFor(builtInModels, changedMachines(variant), Object.keys(given))
   const usual = usualSetup(typeof named === 'string' ? named : (shown?.name ?? 'ensemble'))
   return { ...usual, bounds: { ...usual.bounds, ...(given as Setup['bounds']) }, variant: name }
 }

@@ -1,12 +1,12 @@
 /** The form for the model, its bounds and a variant. */
-import { systems } from '../../../check/systems/systems-table.js'
+import { builtInModels } from '../../../check/models/built-in-models.js'
 import type { ModelOption } from '../../../check/model/model-options.js'
 import { setupOf } from './own-variant.js'
-import { type Setup, systemOf, usualSetup, variantsOf } from './setup.js'
+import { type Setup, builtInModelOf, usualSetup, variantsOf } from './setup.js'
 import { variants } from './shipped-variants.js'
 
 export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Setup) => void }) {
-  const system = systemOf(setup.model)
+  const builtIn = builtInModelOf(setup.model)
   const withBound = (name: string, value: number | boolean) =>
     change({ ...setup, bounds: { ...setup.bounds, [name]: value } })
   return (
@@ -14,7 +14,7 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
       <label>
         model{' '}
         <select value={setup.model} onChange={(event) => change(usualSetup(event.currentTarget.value))}>
-          {systems.map(({ name }) => (
+          {builtInModels.map(({ name }) => (
             <option value={name}>{name}</option>
           ))}
         </select>
@@ -38,9 +38,9 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
             Each bound limits the size of the model, or how often an event may happen. Larger bounds give more
             states.
           </p>
-          {Object.entries(system.bounds).map(([name, bound]) => (
+          {Object.entries(builtIn.bounds).map(([name, bound]) => (
             <BoundField
-              key={`${system.name} ${name}`}
+              key={`${builtIn.name} ${name}`}
               name={name}
               bound={bound}
               value={setup.bounds[name] ?? bound.default}
@@ -58,7 +58,7 @@ export function SetupAbout({ setup: { model, variant } }: { setup: Setup }) {
   const changed = variant === null ? undefined : variants.get(variant)
   return (
     <p class="about">
-      <b>{model}</b>: {systemOf(model).about}.
+      <b>{model}</b>: {builtInModelOf(model).about}.
       {changed !== undefined && (
         <>
           {' '}

@@ -2,7 +2,7 @@
 import type { ModelRequest } from '../../../check/model/counterexample.js'
 import { changedMachines } from '../../../check/model/model-options.js'
 import type { AnyModel, Space } from '../../../check/model/space.js'
-import { type System, systemNamed, systems } from '../../../check/systems/systems-table.js'
+import { type BuiltInModel, findModel, builtInModels } from '../../../check/models/built-in-models.js'
 import { fileOf, variants } from './shipped-variants.js'
 
 export interface Setup {
@@ -13,16 +13,16 @@ export interface Setup {
 }
 
 /** The registry entry that builds a model from its bounds (limits such as the number of crashes). Throws an Error for an unknown name. */
-export function systemOf(model: string): System {
-  const system = systemNamed(model)
-  if (system !== undefined) return system
+export function builtInModelOf(model: string): BuiltInModel {
+  const builtIn = findModel(model)
+  if (builtIn !== undefined) return builtIn
   throw new Error(
-    `there is no model "${model}"; expected one of ${systems.map(({ name }) => name).join(', ')}`,
+    `there is no model "${model}"; expected one of ${builtInModels.map(({ name }) => name).join(', ')}`,
   )
 }
 
 export function usualSetup(model: string): Setup {
-  const { name, bounds } = systemOf(model)
+  const { name, bounds } = builtInModelOf(model)
   const usual = Object.fromEntries(
     Object.entries(bounds).map(([bound, { default: value }]) => [bound, value]),
   )
@@ -31,7 +31,7 @@ export function usualSetup(model: string): Setup {
 
 export function spaceOf({ model, bounds, variant }: Setup): Space {
   const given = variant === null ? undefined : variants.get(variant)
-  return systemOf(model).make(bounds, given)
+  return builtInModelOf(model).make(bounds, given)
 }
 
 /** The model to display. `plain` is the checker's; `forReaders` is a version that doesn't rename or renumber anything. */
@@ -49,7 +49,7 @@ export const requestOf = ({ model, bounds, variant }: Setup): ModelRequest => ({
 
 /** Variants that change a machine of a model. */
 export function variantsOf(model: string): readonly string[] {
-  const { machines } = systemOf(model)
+  const { machines } = builtInModelOf(model)
   return [...variants]
     .filter(([, variant]) => changedMachines(variant).some((machine) => machines.includes(machine)))
     .map(([name]) => name)
