@@ -1,0 +1,30 @@
+// Keeps a command thin: of the library behind it, its files may import only the modules that its row lists.
+import { pathFrom, visitImports } from './imports.js'
+
+/**
+ * One row for each command, with at most twelve modules. Their paths start in the library's directory.
+ * @type {readonly { command: string, library: string, modules: readonly string[] }[]}
+ */
+const commands = []
+
+export const commandImports = {
+  meta: {
+    type: 'problem',
+    messages: {
+      unlisted:
+        '{{command}} may not import {{path}}: use one of the modules that tools/lint/command-imports.js lists for it.',
+    },
+    schema: [],
+  },
+  create(context) {
+    const from = pathFrom(context.cwd, context.filename)
+    const row = commands.find(({ command }) => from.startsWith(`${command}/`))
+    if (row === undefined) return {}
+    const { command, library, modules } = row
+    return visitImports(context, (node, imported) => {
+      const path = pathFrom(context.cwd, imported)
+      if (path.startsWith(`${library}/`) && !modules.includes(path.slice(library.length + 1)))
+        context.report({ node, messageId: 'unlisted', data: { command, path } })
+    })
+  },
+}
