@@ -55,6 +55,28 @@ test('a file is checked without starting a server: warnings, errors and unusable
   t.is((await check(join(place, 'none.cfg')))[0], 1)
 })
 
+test('without a file, the check reads what a server would, and prints the reference only if there is nothing', async (t) => {
+  const place = temporaryFolder(t)
+  writeFileSync(join(place, 'zoo.cfg'), 'dataDir=/nowhere\ntickTime=2s')
+  const verdict = async (variables: Readonly<Record<string, string>>, ...args: string[]) => {
+    let text = ''
+    const code = await configuration(args, { write: (part) => (text += part) }, variables)
+    return `${code} ${text}`
+  }
+  const image = { ZOO_DATA_DIR: join(place, 'data') }
+  const members = { ...image, ZOO_SERVERS: 'server.2=a:1:2;2181 server.3=b:1:2;2181' }
+  t.regex(await verdict({ JVMFLAGS: '-Xmx1g' }), /^0 # Configuration/)
+  t.is(await verdict(image), '0 the environment: 0 warnings, no error\n')
+  t.regex(await verdict({ ...image, ZOO_TICK_TIME: '2s' }), /^1 ZOO_TICK_TIME: tickTime is "2s"/)
+  t.regex(await verdict({ ZOO_CONF_DIR: place }), /^1 .*zoo\.cfg:2: tickTime is "2s"/)
+  t.regex(await verdict({ JVMFLAGS: '-Dzookeeper.secureClientPort=2281' }), /^1 ssl\.keyStore/)
+  t.regex(await verdict({ KAFKA_OPTS: '-Dzookeeper.snapCount=9' }), /^0 KAFKA_OPTS is ignored/)
+  t.regex(await verdict({}, '--client-port', 'x'), /^1 --client-port/)
+  t.regex(await verdict(members), /^1 ZOO_MY_ID is missing/)
+  const withPort = { ...members, ZOO_MY_ID: '2', ZOO_CFG_EXTRA: 'clientPort=2181' }
+  t.regex(await verdict(withPort, '--client-port', '2182'), /^0 .*no error\n$/)
+})
+
 test('the check reports ignored access control lists, and reads the line of a member by its myid', async (t) => {
   const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')

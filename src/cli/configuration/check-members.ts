@@ -6,7 +6,6 @@ import type { ServerConfig } from '../../server/config/config.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
-import type { ReadConfig } from '../../server/config/read-config.js'
 import { findLoggedList } from '../../server/ensemble/logged-list.js'
 import { listsOnDisk } from '../../server/io/disk/configuration-files.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
@@ -16,6 +15,7 @@ import { DryRunDisk } from '../../server/storage/dry-run-disk.js'
 import { EpochFiles } from '../../server/storage/epoch-files.js'
 import { foldersOf } from '../../server/storage/folders.js'
 import { findGivenSid } from '../serve/container-files.js'
+import type { StartSettings } from '../serve/start-settings.js'
 import { withFileValues } from '../serve/variable-files.js'
 
 /**
@@ -23,16 +23,15 @@ import { withFileValues } from '../serve/variable-files.js'
  * @returns its sid; undefined if this machine has neither its number nor its data
  */
 export function checkMembers(
-  { config, membersFile }: ReadConfig,
+  { config, membersFile, file, defaultSid }: StartSettings,
   ensemble: EnsembleConfig,
-  file: string,
   environment: Environment,
   logger: Logger,
 ): bigint | undefined {
   const dataDir = resolve(config.dataDir)
   const hasMyid = existsSync(join(dataDir, 'myid'))
   const hasData = existsSync(foldersOf(dataDir, null).snapshots)
-  let sid = hasMyid ? undefined : findGivenSid(withFileValues(environment), ensemble)
+  let sid = hasMyid ? undefined : findGivenSid(withFileValues(environment), ensemble, defaultSid)
   try {
     sid ??= readSid(dataDir, ensemble, membersFile, file)
   } catch (error) {

@@ -2,17 +2,15 @@
 import { resolve } from 'node:path'
 import type { Logger } from '../../base/platform/logger.js'
 import { TlsError } from '../../base/tls/tls-settings.js'
-import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { hasAdmin, type ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { ConfigError, type ReadConfig } from '../../server/config/read-config.js'
+import { ConfigError } from '../../server/config/read-config.js'
 import { abandonLookups } from '../../server/io/abandon-lookups.js'
 import type { OwnServer } from '../../server/io/admin/own-server.js'
 import type { HttpPort } from '../../server/io/admin/http-port.js'
 import { outliveReaders } from '../../server/io/log-stream.js'
 import { consoleLogger } from '../../server/io/logger.js'
 import { checkStandalone } from '../../server/io/disk/check-standalone.js'
-import { findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid, startMember } from '../../server/io/member.js'
 import { auditStop, startAudited } from '../../server/io/server-audit.js'
 import { startServer } from '../../server/io/server.js'
@@ -22,9 +20,9 @@ import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young
 import { isForbidden, permissionAdvice, StorageError } from '../../server/storage/errors.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Arguments } from '../arguments/syntax.js'
-import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
-import { serverSettings } from './server-settings.js'
-import { applyFlags, settingFlags } from './setting-flags.js'
+import { readText, writeMyid, writeZooCfg } from './container-files.js'
+import { settingFlags } from './setting-flags.js'
+import { findStartSettings, type StartSettings, takeOwnLine } from './start-settings.js'
 import { withFileValues } from './variable-files.js'
 
 const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
@@ -65,11 +63,11 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 async function run(args: ServeArguments, logger: Logger, places: Map<string, string>): Promise<number> {
-  const settings = configuration(args)
+  const settings = withStoredFile(findStartSettings(args.positional[0], args.flags, process.env))
   const { config, ensemble, file, warnings } = settings
   for (const [key, place] of settings.places) places.set(key, place)
   for (const warning of warnings) logger.warn({}, warning)
-  const member = ensemble && { ensemble, sid: takeOwnLine(args, settings, ensemble, logger) }
+  const member = ensemble && { ensemble, sid: findOwnSid(settings, ensemble, logger) }
   if (member === undefined) checkStandalone(config.dataDir, settings.alone, file ?? 'the environment', logger)
   const traceFile = args.flags.trace
   const traceFailed = (message: string) => logger.error({}, message)
@@ -141,46 +139,22 @@ async function untilStopped(
   }
 }
 
-/** Finds the member's id (`myid`), and copies the client ports of its `server.N` line into `config`. @returns the id */
-function takeOwnLine(
-  { positional, flags }: ServeArguments,
-  { config, membersFile, places, file }: Settings,
-  ensemble: EnsembleConfig,
-  logger: Logger,
-): bigint {
+/** Finds the member's id (`myid`), and takes the client ports of its `server.N` line. @returns the id */
+function findOwnSid(settings: StartSettings, ensemble: EnsembleConfig, logger: Logger): bigint {
+  const { config, membersFile, file, defaultSid } = settings
   const dataDir = resolve(config.dataDir)
-  writeMyid(withFileValues(process.env), dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
+  writeMyid(withFileValues(process.env), dataDir, ensemble, logger, defaultSid)
   const sid = readSid(dataDir, ensemble, membersFile, file)
-  const name = `server.${sid}`
-  const about = {
-    name,
-    place: places.get(name) ?? membersFile,
-    ...findOwnLine(sid, ensemble, file, dataDir)!,
-  }
-  if (flags['client-port'] !== undefined)
-    takeClientAddress(config, { ...about, client: undefined }, new Map([...places, ['clientPort', 'flag']]))
-  else takeClientAddress(config, about, places)
-  for (const warning of checkTls(config, places)) logger.warn({}, warning)
+  for (const warning of takeOwnLine(settings, ensemble, sid)) logger.warn({}, warning)
   return sid
 }
 
-interface Settings extends ReadConfig {
-  /** `zoo.cfg`, if there is one. */
-  readonly file: string | undefined
-}
-
-/** The settings of the file or the environment, and the flags, which override both. */
-function configuration({ positional, flags }: ServeArguments): Settings {
-  const read = settingsOf(positional[0] ?? mountedFile(process.env))
-  return { ...read, warnings: [...read.warnings, ...applyFlags(read, read.file, flags)] }
-}
-
-function settingsOf(file: string | undefined): Settings {
-  const { text, ...read } = serverSettings(file, process.env)
-  const isStored = text !== undefined && read.ensemble !== undefined && read.config.reconfigEnabled
-  if (!isStored) return { ...read, file }
-  const warnings = [...read.warnings]
-  return { ...read, warnings, file: writeZooCfg(process.env, text, warnings) }
+/** With `reconfigEnabled`, the settings of variables become a `zoo.cfg`, as in the official image. */
+function withStoredFile(settings: StartSettings): StartSettings {
+  const { text, ensemble, config } = settings
+  if (text === undefined || ensemble === undefined || !config.reconfigEnabled) return settings
+  const warnings = [...settings.warnings]
+  return { ...settings, warnings, file: writeZooCfg(process.env, text, warnings) }
 }
 
 /** The message for an error that an operator can fix. `places`: where each key is in the file. */

@@ -22,7 +22,9 @@ import { readText } from './container-files.js'
 import { withScripts } from './start-scripts.js'
 import { readOptionFile, withFileValues } from './variable-files.js'
 
-interface ServerSettings extends ReadConfig {
+export interface ServerSettings extends ReadConfig {
+  /** Whether a file, an image's variable or an option for Java sets anything. */
+  readonly isGiven: boolean
   /** The same settings as a `zoo.cfg`, if they come from variables. */
   readonly text?: ReadEnvironment['text']
 }
@@ -33,7 +35,7 @@ export function serverSettings(file: string | undefined, given: Environment): Se
   const { environment, places } = withScripts(variables, file)
   const options = linesOfJavaOptions(environment, places, file, readOptionFile)
   const isOfImage = file === undefined && isConfigured(environment)
-  const read: ServerSettings =
+  const read =
     file !== undefined
       ? readConfig(readText(file), file, membersOf(file), options)
       : isOfImage
@@ -45,7 +47,8 @@ export function serverSettings(file: string | undefined, given: Environment): Se
     ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read, readIfPresent)),
     ...(file === undefined ? [] : notesOnUnusedServers(variables, read, file)),
   ]
-  return { ...read, warnings: [...read.warnings, ...unused] }
+  const isGiven = file !== undefined || isOfImage || options.length > 0
+  return { ...read, isGiven, warnings: [...read.warnings, ...unused] }
 }
 
 /** A broker's file of options need not exist on this machine. */

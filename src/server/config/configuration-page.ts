@@ -15,7 +15,7 @@ const sharedTlsKeys = memberKeys.filter(({ key, default: fallback }) =>
 export function configurationPage(): string {
   return `# Configuration
 
-\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 to 3.10. \`npx zoospec configuration\` prints this page.
+\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 to 3.10. \`npx zoospec configuration\` checks the settings that \`serve\` would get from the same arguments and environment. If there are none, it prints this page.
 
 - A line is \`key=value\`, in the syntax of Java properties. A boolean is \`true\` or \`false\`. If a key has several lines, the last one counts.
 - Apache's system property \`zookeeper.X\` is the key \`X\`. You can also write a key as \`zookeeper.X\` in the file, but that line counts only if there is no line for \`X\`. As in Apache ZooKeeper, such a line never grants permissions.
