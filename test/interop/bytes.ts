@@ -1,5 +1,5 @@
 /** Frames by hand, as the conformance suite writes them, to a server of this machine. */
-import { exchange, type Answer } from '../../src/conform/io/exchange.js'
+import { exchange, type ReceivedFrames } from '../../src/conform/io/exchange.js'
 
 export {
   ask,
@@ -18,7 +18,7 @@ export async function talk(
   port: number,
   bytes: readonly Buffer[],
   wanted: number,
-): Promise<Pick<Answer, 'frames' | 'closed'>> {
+): Promise<Pick<ReceivedFrames, 'frames' | 'closed'>> {
   const { frames, closed } = await exchange({ port }, bytes, wanted)
   return { frames, closed }
 }

@@ -1,7 +1,7 @@
 /** Runs the scenarios of docs/deviations.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { type Outcome, runScenario } from '../../src/conform/real/io/run-scenario.js'
+import { type ScenarioOutcome, runScenario } from '../../src/conform/real/io/run-scenario.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { cliPath } from '../support/cli.js'
@@ -32,7 +32,7 @@ const findings = [
   },
 ]
 
-async function run(name: string, launch: string): Promise<Outcome> {
+async function run(name: string, launch: string): Promise<ScenarioOutcome> {
   const scenario = readCounterexampleFile(`docs/findings/${name}.txt`)
   const { plain } = await spaceOf(scenario.request)
   return runScenario(scenario, plain, { launch })

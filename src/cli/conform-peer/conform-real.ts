@@ -8,7 +8,7 @@ import { spaceOf } from '../../check/io/requested-space.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
-import { type Outcome, runScenario } from '../../conform/real/io/run-scenario.js'
+import { type ScenarioOutcome, runScenario } from '../../conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
 import { currentEdition } from '../../conform/suite/baseline/load-baseline.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
@@ -104,7 +104,7 @@ export async function runUntilBroken(
   { file, scenario }: ScenarioFile,
   tries: number,
   options: Parameters<typeof runScenario>[2],
-): Promise<{ readonly outcome: Outcome; readonly result: Result }> {
+): Promise<{ readonly outcome: ScenarioOutcome; readonly result: Result }> {
   const began = performance.now()
   const { plain } = await spaceOf(scenario.request)
   const run = () => onOtherPorts(() => runScenario(scenario, plain, options))
@@ -153,7 +153,7 @@ function located(file: string): Counterexample {
 
 function printOutcome(
   { file, scenario }: ScenarioFile,
-  outcome: Outcome,
+  outcome: ScenarioOutcome,
   { baseline }: Result,
   output: Output,
 ): void {

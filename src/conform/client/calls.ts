@@ -6,7 +6,7 @@ interface PathArgument {
 }
 
 /** A part of `multi`. */
-export type Part = PathArgument &
+export type MultiPart = PathArgument &
   (
     | { readonly op: 'create'; readonly data: string }
     | { readonly op: 'setData'; readonly data: string; readonly version: number }
@@ -25,7 +25,7 @@ export type RequestCall =
         | { readonly op: 'deleteIf'; readonly version: number }
         | { readonly op: 'addWatch'; readonly recursive: boolean }
       ))
-  | { readonly op: 'multi'; readonly ops: readonly Part[] }
+  | { readonly op: 'multi'; readonly ops: readonly MultiPart[] }
 
 export type Call =
   | RequestCall

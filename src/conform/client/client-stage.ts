@@ -24,7 +24,7 @@ import { CaseServers, readTransactions } from './io/case-servers.js'
 import { FaultProxy } from './io/fault-proxy.js'
 import type { ProxyConnection, ProxyLog, ObservedFrame } from './io/proxy-connection.js'
 import { changesOf } from './oracle/changes.js'
-import { History } from './oracle/history.js'
+import { ClientHistory } from './oracle/history.js'
 import { findFatal } from './oracle/validate-run.js'
 import { ServerValues, sessionTimeout } from './server-values.js'
 import { masked } from '../suite/oracle/failure-code.js'
@@ -289,10 +289,10 @@ export class ClientStage {
 
   // Verdict
 
-  history(): History {
+  history(): ClientHistory {
     const { calls, told } = this.adapter
     const readChanges = () => changesOf(readTransactions(this.first), (zxid) => this.values.showZxid(zxid))
-    return new History({ calls, told, frames: this.log.seen, chroot: this.chroot, readChanges })
+    return new ClientHistory({ calls, told, frames: this.log.seen, chroot: this.chroot, readChanges })
   }
 
   /** Returns the suite's longest stall since the client's launch, in milliseconds. */

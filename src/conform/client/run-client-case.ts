@@ -5,16 +5,16 @@ import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
 import { fireWatches } from './fire-watches.js'
-import { findFatal, validate, type Verdict } from './oracle/validate-run.js'
+import { findFatal, validate, type OracleVerdict } from './oracle/validate-run.js'
 import { sessionTimeout } from './server-values.js'
 import { clipped, shortened } from './transcript.js'
 import { unsuitable } from '../suite/skip.js'
 
-export interface Outcome {
+export interface ClientCaseOutcome {
   /** The result without the oracle's findings. The caller adds those, because which of them count depends on the other cases. */
   readonly result: Result
   /** The oracle's findings. Undefined if the case was skipped, or if a fatal finding is already the result. */
-  readonly verdict?: Verdict
+  readonly verdict?: OracleVerdict
   readonly strayLine: string | undefined
 }
 
@@ -27,7 +27,10 @@ const tries = 3
 export const suiteStalled = unsuitable('the suite itself stalled; run it on a less busy machine')
 
 /** A case in which the suite has stalled is run again. If it stalls each time, it has no verdict. */
-export async function runClientCase(each: ClientCase, options: ClientStageOptions): Promise<Outcome> {
+export async function runClientCase(
+  each: ClientCase,
+  options: ClientStageOptions,
+): Promise<ClientCaseOutcome> {
   for (let tried = 1; ; tried++) {
     const stage = new ClientStage(options)
     let [stall, hasLeft] = [0, false]
@@ -47,8 +50,8 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
   }
 }
 
-async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
-  let verdict: Verdict | undefined
+async function runOnce(each: ClientCase, stage: ClientStage): Promise<ClientCaseOutcome> {
+  let verdict: OracleVerdict | undefined
   const run = async (): Promise<void> => {
     let deviation: DeviationError | undefined
     try {

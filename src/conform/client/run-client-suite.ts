@@ -4,7 +4,7 @@ import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import type { ClientStageOptions } from './client-stage.js'
 import { AdapterFault, expectedLines } from './io/adapter.js'
-import { type Outcome, runClientCase, suiteStalled } from './run-client-case.js'
+import { type ClientCaseOutcome, runClientCase, suiteStalled } from './run-client-case.js'
 
 export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {
   /** Called once if the adapter prints lines that the suite ignores. */
@@ -19,7 +19,7 @@ export async function runClientSuite(
   options: ClientSuiteOptions,
 ): Promise<readonly Result[]> {
   await rehearse(options)
-  const outcome = new Map<ClientCase, Outcome>()
+  const outcome = new Map<ClientCase, ClientCaseOutcome>()
   await runScriptedCases(cases, options, async (each) => {
     outcome.set(each, await runClientCase(each, options))
     return outcome.get(each)!.result
@@ -46,7 +46,7 @@ export const reportedRules = (results: readonly Result[]): ReadonlySet<string> =
  * @param keepsWatches whether the client has sent `setWatches` in any case
  */
 export function withFindings(
-  { result, verdict }: Outcome,
+  { result, verdict }: ClientCaseOutcome,
   isReported: (rule: string) => boolean = () => false,
   keepsWatches = false,
 ): Result {

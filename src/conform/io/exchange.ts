@@ -2,7 +2,7 @@
 import { createConnection } from 'node:net'
 
 /** The answer of a server. */
-export interface Answer {
+export interface ReceivedFrames {
   /** Without their lengths. */
   readonly frames: readonly Buffer[]
   /** The bytes after the last complete frame. */
@@ -26,7 +26,7 @@ export async function exchange(
   bytes: readonly Uint8Array[],
   wanted: number,
   { then = [], last, replyTimeout = 60_000 }: ExchangeOptions = {},
-): Promise<Answer> {
+): Promise<ReceivedFrames> {
   const socket = createConnection({ port, host, noDelay: true })
   socket.on('error', () => {}) // only its end matters
   socket.write(Buffer.concat(bytes))

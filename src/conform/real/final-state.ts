@@ -10,13 +10,13 @@ import type { Client } from '../../client/recording-client.js'
 import { connectClient } from '../../client/io/client-socket.js'
 import { withLimit } from '../suite/with-limit.js'
 import { untilServing } from './until-serving.js'
-import { ephemeralOf, pathOf, type Writers } from './writers.js'
+import { ephemeralOf, pathOf, type ScenarioWriters } from './writers.js'
 import { masked } from '../suite/oracle/failure-code.js'
 
 /** @param names the members, if they have changed */
 export async function checkFinalState(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   names = ensemble.names,
 ): Promise<BrokenRule | undefined> {
   const before = await checkServers(ensemble, writers, names)
@@ -49,7 +49,7 @@ function findExit(
 
 async function checkServers(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   names: readonly number[],
 ): Promise<BrokenRule | undefined> {
   const silent = await untilServing(ensemble, names)
@@ -94,7 +94,7 @@ async function readTrees(
 
 async function ephemeralLeft(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   names: readonly number[],
 ): Promise<BrokenRule | undefined> {
   const trees = await readTrees(ensemble, names)

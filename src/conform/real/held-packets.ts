@@ -5,7 +5,7 @@ import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packe
 import { newConfiguration } from '../../core/tree/txn.js'
 import { holdsWithin } from '../suite/wait-until.js'
 import { messageOf, type SharedHistory, describeMessage, type Write } from './shared-zxids.js'
-import type { Writers } from './writers.js'
+import type { ScenarioWriters } from './writers.js'
 
 /** Packets that scenarios leave out. */
 const free: readonly number[] = [PacketType.PING, PacketType.REVALIDATE, PacketType.SYNC]
@@ -29,7 +29,7 @@ export class HeldPackets {
   constructor(
     private readonly ensemble: ProxiedEnsemble,
     private readonly past: SharedHistory,
-    private readonly writers: Writers,
+    private readonly writers: ScenarioWriters,
   ) {
     for (const write of past.writes) this.writes.set(write.number, write)
     for (const [from, to] of pairsOf(ensemble.names)) ensemble.quorum.hold(from, to, isHeld)

@@ -16,7 +16,7 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { makeZxid } from '../../core/tree/zxid.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import type { Write } from './shared-zxids.js'
-import { dataOf, pathOf, type Writers } from './writers.js'
+import { dataOf, pathOf, type ScenarioWriters } from './writers.js'
 
 const disk = new FileDisk()
 const time = 1_600_000_000_000
@@ -27,7 +27,7 @@ const time = 1_600_000_000_000
  */
 export function installDisks(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   disks: readonly Left[],
   epochsAhead: number,
 ): void {

@@ -13,7 +13,7 @@ import { UnusableTarget } from '../io/unusable-target.js'
 import { withLimit } from '../suite/with-limit.js'
 import { checkFinalState } from './final-state.js'
 import { type HeldPackets, pairsOf } from './held-packets.js'
-import type { Writers } from './writers.js'
+import type { ScenarioWriters } from './writers.js'
 
 /** A client's `reconfig`. Servers have their names in the scenario. */
 interface Change {
@@ -38,7 +38,7 @@ export class MemberChanges {
   constructor(
     private readonly ensemble: ProxiedEnsemble,
     private readonly packets: HeldPackets,
-    private readonly writers: Writers,
+    private readonly writers: ScenarioWriters,
   ) {}
 
   /** A client asks a leader for other members. */
@@ -161,7 +161,7 @@ async function configurationOf(ensemble: ProxiedEnsemble, name: number) {
 /** Checks the members that a leader has in the end. Removed servers need not serve, and can't restart. */
 export async function checkLastMembers(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
 ): Promise<BrokenRule | undefined> {
   const members = await waitUntil(() => settledMembers(ensemble), changeLimitMs, 100)
   if (members === undefined)

@@ -30,7 +30,7 @@ import { HeldPackets } from './held-packets.js'
 import { checkLastMembers, MemberChanges } from './member-changes.js'
 import type { Election } from './settled-elections.js'
 import { type SharedHistory, describePacket } from './shared-zxids.js'
-import type { Writers } from './writers.js'
+import type { ScenarioWriters } from './writers.js'
 import { crashAround, electWithout, serversWithLastWrite } from './too-few-disks.js'
 
 /** Time for a server to finish its own steps before it is killed, in milliseconds. */
@@ -64,7 +64,7 @@ export class RealServers implements LedServers {
 
   constructor(
     private readonly ensemble: ProxiedEnsemble,
-    private readonly writers: Writers,
+    private readonly writers: ScenarioWriters,
     past: SharedHistory,
     /** The results of elections that the scenario has message by message. */
     private readonly settled: ReadonlyMap<WalkedStep, Election>,

@@ -7,7 +7,7 @@ import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { WalkedStep } from '../../simulate/on-servers/walked-path.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { untilServing } from './until-serving.js'
-import type { Writers } from './writers.js'
+import type { ScenarioWriters } from './writers.js'
 
 /** The servers with the last committed write on disk, if one of them leads and the others are a quorum. */
 export function serversWithLastWrite({ after }: WalkedStep): readonly number[] {
@@ -25,7 +25,7 @@ export function serversWithLastWrite({ after }: WalkedStep): readonly number[] {
 /** Crashes the others, and then the holders. */
 export async function crashAround(
   { names, server }: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   holders: readonly number[],
 ): Promise<void> {
   const others = names.filter((name) => !holders.includes(name))

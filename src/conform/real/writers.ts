@@ -23,7 +23,7 @@ interface Writer {
   state: 'pending' | 'acknowledged' | 'disconnected' | 'refused' | undefined
 }
 
-export class Writers {
+export class ScenarioWriters {
   /** Writes that a client has read. */
   readonly seen = new Set<number>()
   /** Writes that change the members, and create no znode. */

@@ -18,7 +18,7 @@ import type { SuiteRoot } from './suite-root.js'
 import type { Heartbeat } from './target/heartbeat.js'
 import type { OwnRequests } from './target/own-requests.js'
 import type { Outages } from './target/outages.js'
-import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
+import { CaseRun, type StepsResult, type CaseRunOptions } from './run-case.js'
 import { joinFindings, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { isOfLaterCheck } from './oracle/order-of-checks.js'
@@ -71,7 +71,8 @@ export interface RoundResult {
   readonly isDoubtful?: boolean
 }
 
-export const isDoubtful = ({ isUnclear, isLate }: Outcome): boolean => isUnclear === true || isLate === true
+export const isDoubtful = ({ isUnclear, isLate }: StepsResult): boolean =>
+  isUnclear === true || isLate === true
 
 export class CaseRound {
   private readonly coverage = new Coverage()
@@ -119,7 +120,7 @@ export class CaseRound {
     return this.guard?.refusal
   }
 
-  async run(): Promise<Outcome> {
+  async run(): Promise<StepsResult> {
     const outcome = await this.runScript().finally(async () => {
       await this.clients.keepAliveDuring(async () => this.setup.turn?.take())
       await this.clients.end()
@@ -133,7 +134,7 @@ export class CaseRound {
     this.clients.drop()
   }
 
-  async cleanUp({ deviation }: Outcome): ReturnType<typeof cleanUp> {
+  async cleanUp({ deviation }: StepsResult): ReturnType<typeof cleanUp> {
     const { of, root } = this
     const { parts, options, batch, isLast } = this.setup
     if (batch !== undefined) return { isClean: true }
@@ -147,7 +148,7 @@ export class CaseRound {
   }
 
   /** @param ended the failure that the clean-up has found */
-  judge(outcome: Outcome, ended: Deviation | undefined, seconds: number): RoundResult {
+  judge(outcome: StepsResult, ended: Deviation | undefined, seconds: number): RoundResult {
     const { of, root, clients, spec, details, variant } = this
     if (outcome.skipped !== undefined) return { result: skipped(of, outcome.skipped) }
     const { deviation, isLate, transcript } = outcome
@@ -184,7 +185,7 @@ export class CaseRound {
     return { result: joinFindings(failures), isDoubtful: isDoubtful(outcome) }
   }
 
-  private runScript(): Promise<Outcome> {
+  private runScript(): Promise<StepsResult> {
     const { of, root, clients, spec, runOptions, admits } = this
     const { control, configured } = this.setup.options
     const { replyTimeout } = runOptions
@@ -221,7 +222,7 @@ export class CaseRound {
     }
   }
 
-  private runWithClients(script: CaseRun | CrashRun): Promise<Outcome> {
+  private runWithClients(script: CaseRun | CrashRun): Promise<StepsResult> {
     return this.clients.keepAliveDuring(() => script.run())
   }
 

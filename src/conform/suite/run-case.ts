@@ -45,7 +45,7 @@ import type { Skip } from './skip.js'
 import type { Measurements } from './target/behaviours.js'
 import { timeWrites } from './oracle/early-answers.js'
 
-export interface Outcome {
+export interface StepsResult {
   readonly deviation: Deviation | undefined
   /** The suite or another client of the target may have caused the deviation, so the case is repeated. */
   readonly isUnclear?: boolean
@@ -121,7 +121,7 @@ export class CaseRun {
     )
   }
 
-  async run(): Promise<Outcome> {
+  async run(): Promise<StepsResult> {
     const { turn } = this.options
     let line: number | undefined
     try {

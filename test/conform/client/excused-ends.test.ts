@@ -3,7 +3,7 @@
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { getData, type AdapterOutput } from '../../../src/conform/client/calls.js'
-import { type Frame, History, type Recording } from '../../../src/conform/client/oracle/history.js'
+import { type Frame, ClientHistory, type Recording } from '../../../src/conform/client/oracle/history.js'
 import { validateOwnErrors } from '../../../src/conform/client/oracle/validate-calls.js'
 import { validateExpiry, validateSessions } from '../../../src/conform/client/oracle/validate-connections.js'
 import type { ProxiedMessage } from '../../../src/server/trace/client-input.js'
@@ -18,7 +18,7 @@ class Script {
 
   get finding(): string | undefined {
     const { frames, calls, told } = this
-    const history = new History({ frames, calls, told, chroot: '', readChanges: () => [] })
+    const history = new ClientHistory({ frames, calls, told, chroot: '', readChanges: () => [] })
     return (validateSessions(history) ?? validateExpiry(history) ?? validateOwnErrors(history))?.code
   }
 

@@ -2,7 +2,7 @@
 // runner: alone
 import test from 'ava'
 import { runProgram } from '../../../src/conform/client/random/run-one-program.js'
-import { type Fault, faults, type Step } from '../../../src/conform/client/random/program.js'
+import { type Fault, faults, type ProgramStep } from '../../../src/conform/client/random/program.js'
 import { defaultPrograms, runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
 import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { withFindings } from '../../../src/conform/client/run-client-suite.js'
@@ -13,21 +13,21 @@ const correct = `'${process.execPath}' adapters/zoospec-client.mjs {servers}`
 const mistaken = (mistake: string) =>
   `${launches('test/conform/client/mistaken-client.js')} '${mistake}' {servers}`
 
-const fault = (fault: Fault): Step => ({ type: 'fault', fault })
-const write: Step = { type: 'write', op: 'setData', path: '/a' }
-const read: Step = { type: 'read', op: 'getData', path: '/a', watch: false }
-const watch: Step = { ...read, watch: true }
-const wait: Step = { type: 'wait' }
+const fault = (fault: Fault): ProgramStep => ({ type: 'fault', fault })
+const write: ProgramStep = { type: 'write', op: 'setData', path: '/a' }
+const read: ProgramStep = { type: 'read', op: 'getData', path: '/a', watch: false }
+const watch: ProgramStep = { ...read, watch: true }
+const wait: ProgramStep = { type: 'wait' }
 const cut = fault('the connection ends')
 
-const run = (command: string, steps: readonly Step[]) =>
+const run = (command: string, steps: readonly ProgramStep[]) =>
   runClientCase(
     { name: 'a program', rules: [], file: '', run: (stage) => runProgram(stage, steps) },
     { command, replyTimeout: 10_000 },
   ).then((outcome) => withFindings(outcome))
 
 test('zoospec/client passes a program with every fault', async (t) => {
-  const other: Step = { type: 'other', op: 'create', path: '/a/c' }
+  const other: ProgramStep = { type: 'other', op: 'create', path: '/a/c' }
   const steps = faults.flatMap((each) => [watch, fault(each), write, other, read, wait])
   const { deviation, transcript } = await run(correct, steps)
   t.is(deviation, undefined, transcript.join('\n'))
@@ -41,7 +41,7 @@ for (const [declare, program] of rotate(test.serial, defaultPrograms, 6))
     t.is(outcome, 'passed', [deviation?.why, ...transcript].join('\n'))
   })
 
-const found: readonly (readonly [mistake: string, rule: string, steps: readonly Step[]])[] = [
+const found: readonly (readonly [mistake: string, rule: string, steps: readonly ProgramStep[]])[] = [
   ['repeats writes', 'CLIENT-33', [fault('the next answer is lost, and the connection ends'), write, wait]],
   ['sends every other request later', 'CLIENT-30', [write, write, write]],
   ['answers reads from its memory', 'CLIENT-44', [read, wait, write, wait, read]],

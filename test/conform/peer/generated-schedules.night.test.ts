@@ -3,7 +3,7 @@
 import test from 'ava'
 import { ScheduleGenerator } from '../../../src/conform/peer/schedules/generate-schedule.js'
 import { type ScheduledEnsemble, replaySchedule } from '../../../src/conform/peer/schedules/schedule.js'
-import type { Turn } from '../../../src/conform/peer/schedules/turn.js'
+import type { ScheduleTurn } from '../../../src/conform/peer/schedules/turn.js'
 
 /** Forbidden packets that the server under test gets. */
 function refusedIn({ turns }: ScheduledEnsemble): readonly string[] {
@@ -19,7 +19,9 @@ function refusedIn({ turns }: ScheduledEnsemble): readonly string[] {
 /** Known mistakes that the server under test would show. */
 function shownIn(ensemble: ScheduledEnsemble): readonly string[] {
   const { turns, isRead, taken } = ensemble
-  const deeds = turns.flatMap(({ divergences: instead }: Turn) => instead.map(({ mistake }) => mistake))
+  const deeds = turns.flatMap(({ divergences: instead }: ScheduleTurn) =>
+    instead.map(({ mistake }) => mistake),
+  )
   return [...deeds, ...(isRead ? ensemble.mistakesShownBy('read', taken.length) : [])].map(({ id }) => id)
 }
 

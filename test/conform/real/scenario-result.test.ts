@@ -1,12 +1,12 @@
 // runner: computes
 import test from 'ava'
-import type { Outcome } from '../../../src/conform/real/io/run-scenario.js'
+import type { ScenarioOutcome } from '../../../src/conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../../src/conform/real/io/scenario-result.js'
 import { findNotTested } from '../../../src/conform/suite/report/not-tested.js'
 
 function findGaps(matches: readonly string[], restarted: readonly number[]) {
   const steps = matches.map((as) => ({ text: '', match: { as, why: '' } }))
-  const outcome = { steps, broken: null, exited: [], restarted } as unknown as Outcome
+  const outcome = { steps, broken: null, exited: [], restarted } as unknown as ScenarioOutcome
   const { rules, unchecked } = findNotTested([scenarioResult('a.txt', outcome, 0)])
   return { unchecked, isLivenessTested: !rules.includes('BROADCAST-85') }
 }

@@ -1,5 +1,5 @@
 /** Test cases of `zoospec conform client` for optional features, such as multi and chroot. An adapter may answer `unsupported`. */
-import { type Call, create, exists, getChildren, getData, type Part } from '../calls.js'
+import { type Call, create, exists, getChildren, getData, type MultiPart } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
@@ -14,11 +14,11 @@ const sequential = (path: string, ephemeral = false): Call => ({
   data: 'two',
   ephemeral,
 })
-const multi = (...ops: readonly Part[]): Call => ({ op: 'multi', ops })
+const multi = (...ops: readonly MultiPart[]): Call => ({ op: 'multi', ops })
 const addWatch = (path: string, recursive: boolean): Call => ({ op: 'addWatch', path, recursive })
 
 /** Each part succeeds. */
-const parts: readonly Part[] = [
+const parts: readonly MultiPart[] = [
   { op: 'check', path: '/a', version: 0 },
   { op: 'create', path: '/b', data: 'two' },
   { op: 'setData', path: '/a', data: 'three', version: 0 },

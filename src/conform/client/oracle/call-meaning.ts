@@ -17,7 +17,7 @@ import {
   WatcherType,
 } from '../../../../spec/vocabulary/index.js'
 import { formatError, formatValue } from '../../../compare/traces/format-event.js'
-import type { Answer, Part, RequestCall } from '../calls.js'
+import type { Answer, MultiPart, RequestCall } from '../calls.js'
 
 const ofConnections = new Set(['ping', 'auth', 'sasl', 'setWatches', 'setWatches2', 'closeSession'])
 
@@ -54,7 +54,7 @@ export function requestFor(call: RequestCall, chroot: string): Request {
   }
 }
 
-function partFor(part: Part, chroot: string): MultiOp {
+function partFor(part: MultiPart, chroot: string): MultiOp {
   const path = toServer(chroot, part.path)
   if (part.op === 'create')
     return { op: 'create', path, data: Buffer.from(part.data), acl: openAcl, flags: 0 }

@@ -51,14 +51,14 @@ export interface Conversation {
   /** The answer to the handshake, unless it was lost. */
   response?: ConnectResponse & { readonly at: number }
   readonly frames: Frame[]
-  readonly exchanges: Exchange[]
+  readonly exchanges: ServedRequest[]
   /**
    * The client has certainly read the frames up to this time, because the application got the result of one. 0 without a result.
    */
   readUntil: number
 }
 
-export interface Exchange {
+export interface ServedRequest {
   readonly conversation: Conversation
   readonly xid: number
   readonly request: Request
@@ -67,7 +67,7 @@ export interface Exchange {
   reply?: Reply & { readonly at: number }
 }
 
-export type AnsweredExchange = Exchange & Required<Pick<Exchange, 'reply'>>
+export type AnsweredRequest = ServedRequest & Required<Pick<ServedRequest, 'reply'>>
 
 /** An API call with its expected request (`needed`) and its result (`told`). Equal calls look alike on the wire, so it lists all candidates. */
 export interface CallRecord {
@@ -77,14 +77,14 @@ export interface CallRecord {
   readonly needed: Request
   readonly told: { readonly answer: Answer; readonly at: number } | undefined
   /** The fitting requests between the call and its answer. */
-  readonly sent: readonly Exchange[]
+  readonly sent: readonly ServedRequest[]
   /** The exchanges whose replies explain the answer. */
-  readonly replies: readonly AnsweredExchange[]
+  readonly replies: readonly AnsweredRequest[]
 }
 
-export class History {
+export class ClientHistory {
   readonly conversations: Conversation[] = []
-  readonly exchanges: Exchange[] = []
+  readonly exchanges: ServedRequest[] = []
   readonly calls: readonly CallRecord[]
   /** When the application called `close`, or a server refused the client's identity; Infinity if neither happened. */
   readonly closedAt: number
@@ -106,7 +106,7 @@ export class History {
       const sent = (byKey.get(keyOf(needed)) ?? []).filter(
         (each) => each.at > at && each.at < (told?.at ?? Infinity) && fits(each, needed, watchedSince),
       )
-      const explains = (each: Exchange): each is AnsweredExchange =>
+      const explains = (each: ServedRequest): each is AnsweredRequest =>
         each.reply !== undefined &&
         (told === undefined ||
           (each.reply.at < told.at && outcomeOf(call, each.reply, recording.chroot).allows(told.answer)))
@@ -189,7 +189,7 @@ export class History {
 
   private readFrames(): void {
     const conversations = new Map<Frame['connection'], Conversation>()
-    const exchanges = new Map<Frame | undefined, Exchange>()
+    const exchanges = new Map<Frame | undefined, ServedRequest>()
     for (const frame of this.recording.frames) {
       const { message, connection, at, isLost } = frame
       if (message.type === 'connect')
@@ -229,7 +229,7 @@ export class History {
 
 /** A read needs no watch flag if the client has asked for a watch on its path before (CLIENT-40). Its events show whether that one works. */
 function fits(
-  { request, at }: Exchange,
+  { request, at }: ServedRequest,
   needed: Request,
   watchedSince: ReadonlyMap<string, number>,
 ): boolean {

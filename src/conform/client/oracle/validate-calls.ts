@@ -13,7 +13,13 @@ import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
-import { endsSession, type Exchange, type History, isWelcomed, type CallRecord } from './history.js'
+import {
+  endsSession,
+  type ServedRequest,
+  type ClientHistory,
+  isWelcomed,
+  type CallRecord,
+} from './history.js'
 import { differingKeys, masked } from '../../suite/oracle/failure-code.js'
 
 /** Each write on the wire is that of one call. */
@@ -81,7 +87,7 @@ export const validateResults: Check = (history) => {
         outcomeOf(call, reply, chroot).text,
       )
     }
-    const claimed = new Set(history.calls.flatMap((each) => each.replies as readonly Exchange[]))
+    const claimed = new Set(history.calls.flatMap((each) => each.replies as readonly ServedRequest[]))
     const other = history.exchanges.find(
       (each) => each.at > at && each.at < told.at && isForCall(each.request) && !claimed.has(each),
     )
@@ -172,7 +178,7 @@ export const validateOrder: Check = ({ calls }) => {
   let last = { id: 0, at: 0 }
   for (const { id, needed, told, replies } of calls) {
     // A read can wait for its persistent watch (CLIENT-40), and overtakes writes on a read-only server (CLIENT-72).
-    const mayBeReordered = ({ request, conversation }: Exchange): boolean =>
+    const mayBeReordered = ({ request, conversation }: ServedRequest): boolean =>
       conversation.response?.readOnly === true ||
       ('watch' in needed && 'watch' in request && needed.watch !== request.watch)
     if (told === undefined || replies.length === 0 || replies.some(mayBeReordered)) continue
@@ -189,7 +195,7 @@ export const validateOrder: Check = ({ calls }) => {
   return undefined
 }
 
-function wrongRequest({ recording }: History, { id, needed }: CallRecord, sent: Request): Deviation {
+function wrongRequest({ recording }: ClientHistory, { id, needed }: CallRecord, sent: Request): Deviation {
   const rule = recording.chroot !== '' && pathsOf(sent) !== pathsOf(needed) ? 'CLIENT-47' : 'CLIENT-29'
   return finding(
     rule,

@@ -10,7 +10,7 @@ import { formatHex } from '../../../core/tree/zxid.js'
 import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
 import { isForCall, keyOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
-import { type Conversation, endsSession, type Exchange, isWelcomed } from './history.js'
+import { type Conversation, endsSession, type ServedRequest, isWelcomed } from './history.js'
 
 /** A server can read each frame. */
 export const validateFrames: Check = ({ recording }) => {
@@ -240,7 +240,7 @@ export const validateOpening: Check = ({ conversations }) => {
 
 /** No xid of a session's earlier connection returns with another request. */
 export const validateXids: Check = ({ conversations }) => {
-  const used = new Map<string, Exchange>()
+  const used = new Map<string, ServedRequest>()
   for (const { exchanges, response, connection } of conversations)
     for (const exchange of exchanges.filter(({ request }) => response && isForCall(request))) {
       const key = `${response!.sessionId} ${exchange.xid}`
@@ -258,5 +258,5 @@ export const validateXids: Check = ({ conversations }) => {
 }
 
 /** A read without an answer can be sent again as it was (CLIENT-32). */
-const isRepetition = ({ request, reply, conversation }: Exchange, again: Exchange): boolean =>
+const isRepetition = ({ request, reply, conversation }: ServedRequest, again: ServedRequest): boolean =>
   (reply?.at ?? Infinity) > conversation.readUntil && keyOf(request) === keyOf(again.request)

@@ -11,7 +11,7 @@ import type { Deviation } from '../../suite/oracle/deviation.js'
 import { clipped } from '../transcript.js'
 import { eventFor } from './changes.js'
 import { finding } from './finding.js'
-import { type Exchange, type History } from './history.js'
+import { type ServedRequest, type ClientHistory } from './history.js'
 import { type Event, isOneTime, type Watch, Watches } from './watches.js'
 import { masked } from '../../suite/oracle/failure-code.js'
 
@@ -27,10 +27,10 @@ export class EventOracle {
   /** Whether the library restores watches after a reconnection: by `setWatches`, or by requests that no API call asked for. */
   private readonly isRestoring: boolean
 
-  constructor(private readonly history: History) {
+  constructor(private readonly history: ClientHistory) {
     this.watches = new Watches(history)
     const ofCalls = new Set(history.calls.flatMap(({ sent }) => sent))
-    const setsWatch = ({ request }: Exchange): boolean =>
+    const setsWatch = ({ request }: ServedRequest): boolean =>
       request.op === 'addWatch' || ('watch' in request && request.watch)
     this.isRestoring =
       sendsSetWatches(history) ||
@@ -169,5 +169,5 @@ export class EventOracle {
   }
 }
 
-export const sendsSetWatches = ({ exchanges }: History): boolean =>
+export const sendsSetWatches = ({ exchanges }: ClientHistory): boolean =>
   exchanges.some(({ request }) => 'relativeZxid' in request)

@@ -4,7 +4,7 @@
  */
 import type { Deviation } from '../../suite/oracle/deviation.js'
 import type { Check } from './finding.js'
-import type { History } from './history.js'
+import type { ClientHistory } from './history.js'
 import { validateOrder, validateOwnErrors, validateResults, validateWrites } from './validate-calls.js'
 import {
   validateExpiry,
@@ -17,7 +17,7 @@ import {
 import { EventOracle, sendsSetWatches } from './validate-events.js'
 import { validateSetWatches } from './validate-set-watches.js'
 
-export interface Verdict {
+export interface OracleVerdict {
   /** The violations after which the client still works, at most one of each check. */
   readonly findings: readonly Deviation[]
   /** A watch that has ended with its connection. It is a violation only if the client sends `setWatches` elsewhere (CLIENT-82). */
@@ -36,7 +36,7 @@ const otherChecks: readonly Check[] = [
 ]
 
 /** The violation that ends a case, because whatever goes wrong later can be its consequence. It can be looked for at any time. */
-export function findFatal(history: History): Deviation | undefined {
+export function findFatal(history: ClientHistory): Deviation | undefined {
   for (const check of fatalChecks) {
     const found = check(history)
     if (found !== undefined) return found
@@ -45,7 +45,7 @@ export function findFatal(history: History): Deviation | undefined {
 }
 
 /** @param isComplete whether the client has had the time to report each change */
-export function validate(history: History, isComplete: boolean): Verdict {
+export function validate(history: ClientHistory, isComplete: boolean): OracleVerdict {
   const events = new EventOracle(history)
   // `true` selects the watches that CLIENT-82 can excuse, because a client may drop them with their connection.
   const dropped = isComplete ? events.findUnreported(true) : undefined

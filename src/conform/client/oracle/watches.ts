@@ -9,7 +9,13 @@ import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
 import { isForCall } from './call-meaning.js'
 import { type Change, type ChangeKind, reportedBy } from './changes.js'
-import { type Conversation, endsSession, type History, isWelcomed, type AnsweredExchange } from './history.js'
+import {
+  type Conversation,
+  endsSession,
+  type ClientHistory,
+  isWelcomed,
+  type AnsweredRequest,
+} from './history.js'
 
 /** A watch event that the client has delivered. `path` includes the chroot. */
 export interface Event {
@@ -29,7 +35,7 @@ export interface Watch {
   /** Includes the chroot. */
   readonly path: string
   /** The exchanges that can have set it. */
-  readonly replies: readonly AnsweredExchange[]
+  readonly replies: readonly AnsweredRequest[]
   /** The changes that it covers, from its registration until its removal. */
   readonly changes: readonly Change[]
   /** Whether the client has left the connection on which it set the watch, for a newer one. */
@@ -63,7 +69,7 @@ export class Watches {
   /** The last connection whose handshake was accepted. */
   private readonly last: Conversation | undefined
 
-  constructor(private readonly history: History) {
+  constructor(private readonly history: ClientHistory) {
     const { told, chroot } = history.recording
     this.events = told.flatMap((each) => {
       const kind = each.type === 'event' ? reportedBy.get(each.event) : undefined

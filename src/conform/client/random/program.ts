@@ -17,7 +17,7 @@ export const faults = [
 export type Fault = (typeof faults)[number]
 export type WriteOp = 'create' | 'setData' | 'delete'
 
-export type Step =
+export type ProgramStep =
   | {
       readonly type: 'read'
       readonly op: 'exists' | 'getData' | 'getChildren'
@@ -31,13 +31,13 @@ export type Step =
   | { readonly type: 'wait' }
 
 const path = fc.constantFrom(...paths)
-const write = (type: 'write' | 'other'): fc.Arbitrary<Step> =>
+const write = (type: 'write' | 'other'): fc.Arbitrary<ProgramStep> =>
   fc.record({
     type: fc.constant(type),
     op: fc.constantFrom<WriteOp>('setData', 'create', 'setData', 'create', 'delete'),
     path,
   })
-const read: fc.Arbitrary<Step> = fc.record({
+const read: fc.Arbitrary<ProgramStep> = fc.record({
   type: fc.constant('read'),
   op: fc.constantFrom('getData', 'exists', 'getChildren'),
   path,
@@ -50,9 +50,9 @@ const step = fc.oneof(
   { weight: 8, arbitrary: read },
   { weight: 6, arbitrary: write('write') },
   { weight: 3, arbitrary: write('other') },
-  { weight: 3, arbitrary: fault.map((fault): Step => ({ type: 'fault', fault })) },
-  { weight: 3, arbitrary: fc.constant<Step>({ type: 'wait' }) },
+  { weight: 3, arbitrary: fault.map((fault): ProgramStep => ({ type: 'fault', fault })) },
+  { weight: 3, arbitrary: fc.constant<ProgramStep>({ type: 'wait' }) },
 )
 
-export const programs = (minLength = 1): fc.Arbitrary<readonly Step[]> =>
+export const programs = (minLength = 1): fc.Arbitrary<readonly ProgramStep[]> =>
   fc.array(step, { minLength, maxLength: 30, size: 'max' })

@@ -4,12 +4,12 @@ import { type Call, create, exists } from '../calls.js'
 import type { ClientStage } from '../client-stage.js'
 import { unlessRefused } from '../fire-watches.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
-import type { Fault, Step, WriteOp } from './program.js'
+import type { Fault, ProgramStep, WriteOp } from './program.js'
 
 const probe = exists('/')
 
 /** Throws `DeviationError` if the client violates a rule. */
-export async function runProgram(stage: ClientStage, steps: readonly Step[]): Promise<void> {
+export async function runProgram(stage: ClientStage, steps: readonly ProgramStep[]): Promise<void> {
   const server = await stage.server()
   const proxies = [await stage.proxy(true, server), await stage.proxy(true, server)]
   await stage.start(...proxies)
@@ -29,7 +29,7 @@ class Script {
   ) {}
 
   /** @param data a value that is unique to this step, by which the oracle recognizes its write */
-  async step(step: Step, data: string): Promise<void> {
+  async step(step: ProgramStep, data: string): Promise<void> {
     const { adapter } = this.stage
     if (step.type === 'wait') await this.settle()
     else if (step.type === 'fault') await this.cause(step.fault)

@@ -9,7 +9,7 @@ import type { ClientCase } from '../client-case.js'
 import { runClientCase } from '../run-client-case.js'
 import { type ClientSuiteOptions, reportedRules, withFindings } from '../run-client-suite.js'
 import { runProgram } from './run-one-program.js'
-import { programs, type Step } from './program.js'
+import { programs, type ProgramStep } from './program.js'
 import { unsuitable } from '../../suite/skip.js'
 
 const file = 'src/conform/client/random/program.ts'
@@ -81,7 +81,7 @@ export async function runClientPrograms(
   }
 }
 
-const caseOf = (steps: readonly Step[], seed: number): ClientCase => ({
+const caseOf = (steps: readonly ProgramStep[], seed: number): ClientCase => ({
   name: `a random program of seed ${seed}, ${numbered(steps.length, 'step')}`,
   rules: [],
   file,

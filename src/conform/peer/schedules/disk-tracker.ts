@@ -4,15 +4,15 @@
  */
 import type { Disk, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { lastLogged, recoverEpoch } from '../../../../spec/broadcast/store.js'
-import type { Turn } from './turn.js'
+import type { ScheduleTurn } from './turn.js'
 
 /** The history that a vote claims. */
-export interface History {
+export interface DiskHistory {
   readonly peerEpoch: bigint
   readonly zxid: bigint
 }
 
-export const historyOf = (epoch: number, zxid: number): History => ({
+export const historyOf = (epoch: number, zxid: number): DiskHistory => ({
   peerEpoch: BigInt(epoch),
   zxid: BigInt(zxid),
 })
@@ -35,7 +35,7 @@ export class DiskTracker {
   }
 
   /** Follows a "turn": one event of the model's server, with its states before and after, and the packets that it sends. */
-  advance({ before, after, event, rules, sends }: Turn): void {
+  advance({ before, after, event, rules, sends }: ScheduleTurn): void {
     const { disk } = before.peer
     const { log, snapshot } = after.peer.disk
     if (log !== disk.log || snapshot !== disk.snapshot) this.writeRules = rules
@@ -52,18 +52,18 @@ export class DiskTracker {
   }
 
   /** The possible histories if the server has logged proposals earlier than the model. */
-  earlyLogs({ after }: Turn): readonly History[] {
+  earlyLogs({ after }: ScheduleTurn): readonly DiskHistory[] {
     return this.proposed.map((zxid) => historyOf(after.peer.disk.currentEpoch, zxid))
   }
 
   /** The possible histories after a restart, if the crash has lost unacknowledged writes. */
-  leftByCrash({ event }: Turn): readonly History[] {
+  leftByCrash({ event }: ScheduleTurn): readonly DiskHistory[] {
     if (event.type !== 'START') return []
     return this.earlier.map(recoverEpoch).map((disk) => historyOf(disk.currentEpoch, lastLogged(disk)))
   }
 
   /** The violated rule if a vote claims a history that isn't allowed. */
-  brokenRule(claimed: History, expected: History): string {
+  brokenRule(claimed: DiskHistory, expected: DiskHistory): string {
     return this.isTruncated && claimed.zxid > expected.zxid ? 'BROADCAST-41' : this.writeRules[0]!
   }
 }

@@ -20,7 +20,7 @@ import {
 } from './initial-disks.js'
 import { type Prefix, KnownMistakes } from './known-mistakes.js'
 import { ScheduledEnsemble } from './schedule.js'
-import type { Schedule, Turn, Action } from './turn.js'
+import type { Schedule, ScheduleTurn, Action } from './turn.js'
 
 /** The length of a new schedule, per server. */
 const choicesPerServer = 24
@@ -181,7 +181,7 @@ export class ScheduleGenerator {
 }
 
 /** The situation of the server under test in a turn: its state, the event and the expected reaction. */
-export function situationOf({ before, event, rules }: Turn): string {
+export function situationOf({ before, event, rules }: ScheduleTurn): string {
   const state = before.life === 'leading' || before.life === 'following' ? before.state : before.life
   const about = event.type === 'TRUNC' ? `to ${placeInLog(event.zxid, before)}` : ''
   return `${state} ${synchronization(before)}${acknowledged(before)} ${event.type} ${about} ${rules.join()}`

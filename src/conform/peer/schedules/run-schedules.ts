@@ -6,7 +6,7 @@ import type { Result } from '../../suite/result.js'
 import { Stage, type StageOptions } from '../stage.js'
 import { ScheduleGenerator, situationOf } from './generate-schedule.js'
 import { replaySchedule } from './schedule.js'
-import type { Schedule, Action, Turn } from './turn.js'
+import type { Schedule, Action, ScheduleTurn } from './turn.js'
 import { ScheduleRun } from './schedule-run.js'
 import { unsuitable } from '../../suite/skip.js'
 
@@ -109,7 +109,7 @@ const faults: readonly string[] = ['crash', 'cut', 'disk error']
  * Names what the server under test did in a schedule, for reports of what was covered.
  * The situation of a turn, with the kinds of faults before it. @param choices those of its schedule
  */
-export function stepOf(turn: Turn, choices: readonly Action[]): string {
+export function stepOf(turn: ScheduleTurn, choices: readonly Action[]): string {
   const before = choices
     .slice(0, turn.choices)
     .flatMap((choice) => (choice.kind === 'world' ? [(choice.action as { readonly do: string }).do] : []))

@@ -27,14 +27,14 @@ import { measureStalls } from '../../suite/measure-stalls.js'
 import { holdsWithin } from '../../suite/wait-until.js'
 import { acceptEpoch, finishSynchronization, joinEpoch, logProposals, sendDiff } from '../synchronizing.js'
 import { nameOfWrite } from '../transactions.js'
-import { DiskTracker, type History, historyOf } from './disk-tracker.js'
+import { DiskTracker, type DiskHistory, historyOf } from './disk-tracker.js'
 import { expectFromLeader, expectFromLearner } from './expected-packets.js'
 import { isSameHistory } from './same-history.js'
 import { sendAsLeader, sendAsLearner, writeOf } from './sent-packets.js'
 import { testedOf } from './initial-disks.js'
 import { mayGiveUp, type ScheduledEnsemble } from './schedule.js'
 import { ruleOfPacket, ruleOfSent, ruleOfVote } from './known-deviations.js'
-import type { Turn } from './turn.js'
+import type { ScheduleTurn } from './turn.js'
 import { placesIn } from '../../suite/oracle/failure-code.js'
 
 /** Time to wait for a packet that must not come, in milliseconds. */
@@ -103,7 +103,7 @@ export class ScheduleRun {
   }
 
   /** If the server's process exits over a turn, that is the deviation, and not the missing packets. */
-  private async unlessExited(turn: Turn | undefined, run: () => Promise<void>): Promise<void> {
+  private async unlessExited(turn: ScheduleTurn | undefined, run: () => Promise<void>): Promise<void> {
     try {
       await run()
     } catch (error) {
@@ -131,7 +131,7 @@ export class ScheduleRun {
   }
 
   /** After a turn no other packet arrives, and no connection is closed. */
-  private async expectNothingMore(turn: Turn | undefined): Promise<void> {
+  private async expectNothingMore(turn: ScheduleTurn | undefined): Promise<void> {
     const divergences = turn?.divergences ?? []
     await this.stage.pause(silenceMs)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
@@ -165,7 +165,7 @@ export class ScheduleRun {
   }
 
   /** Applies to the server what happens to the spec's server. */
-  private async take(turn: Turn): Promise<void> {
+  private async take(turn: ScheduleTurn): Promise<void> {
     const { stage } = this
     const { event, after, before } = turn
     if (after.life === 'looking' && before.life !== 'looking') stage.mark()
@@ -201,7 +201,7 @@ export class ScheduleRun {
   private async follow(
     sid: number,
     acceptedEpoch: number,
-    leader: Turn['before'],
+    leader: ScheduleTurn['before'],
   ): Promise<LeaderConnection> {
     const { voter } = this.stage.first
     const votes = voter.newVotes.length
@@ -234,7 +234,7 @@ export class ScheduleRun {
     this.links.clear()
   }
 
-  private async elect({ world, views, describe }: Turn, leader: number): Promise<void> {
+  private async elect({ world, views, describe }: ScheduleTurn, leader: number): Promise<void> {
     const { stage } = this
     stage.transcript.note(describe())
     const own = await firstVote(stage)
@@ -250,7 +250,7 @@ export class ScheduleRun {
   }
 
   /** Expects the server to do what the spec's server does in a turn. */
-  private async expect(turn: Turn): Promise<void> {
+  private async expect(turn: ScheduleTurn): Promise<void> {
     this.disk.advance(turn)
     await this.expectPackets(turn)
     if (turn.isRefused) await this.expectRefusal(turn)
@@ -260,7 +260,7 @@ export class ScheduleRun {
     this.neglected.clear()
   }
 
-  private async expectPackets({ rules, sends, servers }: Turn): Promise<void> {
+  private async expectPackets({ rules, sends, servers }: ScheduleTurn): Promise<void> {
     const [rule = 'BROADCAST-67'] = rules
     for (const sid of new Set(sends.map(({ to }) => to))) {
       const link = this.links.get(sid)
@@ -273,7 +273,7 @@ export class ScheduleRun {
   }
 
   /** The server closes the connection sooner than it would leave a silent leader. */
-  private async expectRefusal({ event, rules }: Turn): Promise<void> {
+  private async expectRefusal({ event, rules }: ScheduleTurn): Promise<void> {
     const packet = event as Packet & { readonly from: number }
     const link = this.links.get(packet.from)!
     const limit = (initLimit * this.stage.tickTime) / 2
@@ -286,7 +286,7 @@ export class ScheduleRun {
     )
   }
 
-  private async expectClosedConnections({ closes, event, rules }: Turn): Promise<void> {
+  private async expectClosedConnections({ closes, event, rules }: ScheduleTurn): Promise<void> {
     const cause = 'from' in event ? nameOfPacket(event as Packet) : event.type
     for (const sid of closes) {
       await this.links
@@ -297,7 +297,7 @@ export class ScheduleRun {
   }
 
   /** The server is looking for a leader again. Its vote contains the history of the spec's server, or another one that is allowed. */
-  private async expectVote(turn: Turn): Promise<void> {
+  private async expectVote(turn: ScheduleTurn): Promise<void> {
     this.closeAll()
     const { stage, disk } = this
     const { peer } = turn.after
@@ -307,7 +307,7 @@ export class ScheduleRun {
     const hasEnded = () => stage.first.voter.newVotes.length > 0 || !stage.isRunning
     await holdsWithin(hasEnded, initLimit * stage.tickTime)
     const vote = await ownVote(this.stage, 'ELECTION-24', text)
-    const isClaimed = ({ peerEpoch, zxid }: History) =>
+    const isClaimed = ({ peerEpoch, zxid }: DiskHistory) =>
       vote.peerEpoch === peerEpoch && isSameHistory(vote.zxid, zxid)
     if (isClaimed(expected)) return
 
@@ -335,11 +335,11 @@ export class ScheduleRun {
 }
 
 /** The rule about a learner's history after it leaves its leader. */
-const ruleOfLeaving = ({ before }: Turn): string =>
+const ruleOfLeaving = ({ before }: ScheduleTurn): string =>
   before.life === 'following' && before.state.startsWith('synchronization') ? 'BROADCAST-64' : 'BROADCAST-63'
 
 /** The state in a member's vote for a leader; undefined if it sends none. */
-function stateOf(sid: number, leader: number, world: Turn['world']): Vote['state'] | undefined {
+function stateOf(sid: number, leader: number, world: ScheduleTurn['world']): Vote['state'] | undefined {
   if (world?.do === 'elect') return world.quorum.includes(sid) ? 'LOOKING' : undefined
   return sid === leader ? 'LEADING' : 'FOLLOWING'
 }
@@ -406,7 +406,7 @@ async function expectReads(
 /**
  * The server's own proposals are the sessions that the suite requested. They create no znode, unless another leader repeats them.
  */
-const proposedBy = ({ before, after }: Turn): readonly Txn[] =>
+const proposedBy = ({ before, after }: ScheduleTurn): readonly Txn[] =>
   before.life === 'leading' && after.life === 'leading' ? after.peer.outstanding.map(({ txn }) => txn) : []
 
 const nameOf = ({ zxid }: Txn): string => nameOfWrite(BigInt(zxid))

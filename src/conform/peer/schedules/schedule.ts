@@ -12,7 +12,7 @@ import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { type InitialEnsemble, ensembleOf, initialOf, type State, testedOf } from './initial-disks.js'
 import { canBeRead, exposedBy } from './questions.js'
-import type { Action, ScheduleEnding, Question, Schedule, Turn } from './turn.js'
+import type { Action, ScheduleEnding, Question, Schedule, ScheduleTurn } from './turn.js'
 import { afterEvent, type KnownMistake, type FaultyServer } from './mistaken-servers.js'
 import { type WrongPacketType, type WrongPacket, wrongPackets } from './wrong-packets.js'
 
@@ -40,7 +40,7 @@ export class ScheduledEnsemble {
   /** Before the first choice, and after each. */
   private readonly checkpoints: Checkpoint[]
   /** The turns of the server under test so far. */
-  readonly turns: Turn[] = []
+  readonly turns: ScheduleTurn[] = []
   /** The choices so far. */
   readonly taken: Action[] = []
   /** Whether clients read the tree at the end. */
@@ -250,7 +250,7 @@ export class ScheduledEnsemble {
     return this.network.events(this.tested, this.serverIn(state))[0]
   }
 
-  private turnOf(state: State, action: Action, event: Event, after: State): Turn {
+  private turnOf(state: State, action: Action, event: Event, after: State): ScheduleTurn {
     const before = this.serverIn(state)
     const { sends, closes, rules } = this.network.step(this.tested, before, event)!
     return {

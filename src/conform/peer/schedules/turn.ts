@@ -14,7 +14,7 @@ import type { WrongPacketType } from './wrong-packets.js'
 export type Action = NetworkAction<Event>
 
 /** An event of the server under test, and the expected reaction. */
-export interface Turn extends ServerStep {
+export interface ScheduleTurn extends ServerStep {
   /** Formats the step as a sentence. */
   readonly describe: () => string
   /** The action of the world that caused the event; undefined for a packet or an internal step. */

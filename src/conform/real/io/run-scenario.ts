@@ -28,7 +28,7 @@ import { RealServers } from '../real-servers.js'
 import { chooseSids } from '../choose-sids.js'
 import { settledElections } from '../settled-elections.js'
 import { untilServing } from '../until-serving.js'
-import { Writers } from '../writers.js'
+import { ScenarioWriters } from '../writers.js'
 
 interface CaseRunOptions {
   /** The command that starts a server (see `ServerProcess`). */
@@ -39,7 +39,7 @@ interface CaseRunOptions {
   readonly keep?: string | undefined
 }
 
-export interface Outcome extends PathOutcome {
+export interface ScenarioOutcome extends PathOutcome {
   /** The ids of the servers that the scenario calls 1, 2, ... */
   readonly sids: readonly number[]
   /** How much later the servers' epochs are than the scenario's. */
@@ -87,7 +87,7 @@ export async function runScenario(
   scenario: Counterexample,
   spec: AnyModel,
   { launch, taken, keep }: CaseRunOptions,
-): Promise<Outcome> {
+): Promise<ScenarioOutcome> {
   const { request } = scenario
   if (!executedModels.includes(request.model))
     throw new InputError(
@@ -109,7 +109,7 @@ export async function runScenario(
     observers: observers.length,
   })
   try {
-    const writers = new Writers()
+    const writers = new ScenarioWriters()
     const past = await (isChanging ? startAtRest : writeHistory)(ensemble, writers, path)
     const servers = new RealServers(ensemble, writers, past, settledElections(path))
     if (!isChanging) await startAll(ensemble, first.before.locals)
@@ -138,7 +138,7 @@ function keepFolders(from: string, to: string, sids: readonly number[]): void {
 /** The scenario's first leader leads the first members, the other servers follow it without a vote, and its clients have sessions. */
 async function startAtRest(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   path: readonly WalkedStep[],
 ): Promise<SharedHistory> {
   const { locals } = path[0]!.after
@@ -159,7 +159,7 @@ async function startAtRest(
 /** Creates the servers' common history and the clients' sessions, and then kills all servers. */
 async function writeHistory(
   ensemble: ProxiedEnsemble,
-  writers: Writers,
+  writers: ScenarioWriters,
   path: readonly WalkedStep[],
 ): Promise<SharedHistory> {
   const wrong = await untilServing(ensemble)

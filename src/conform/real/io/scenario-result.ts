@@ -2,7 +2,7 @@
 import { basename } from 'node:path'
 import { headingOf } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
-import type { Outcome } from './run-scenario.js'
+import type { ScenarioOutcome } from './run-scenario.js'
 
 /**
  * The rules that are checked after every scenario, in this order: one leader per epoch, agreement, servers can start, no
@@ -19,7 +19,7 @@ const checked = [
  */
 export function scenarioResult(
   file: string,
-  { steps, broken, exited, restarted }: Outcome,
+  { steps, broken, exited, restarted }: ScenarioOutcome,
   seconds: number,
 ): Result {
   // The numbers of the steps at which the real servers did something else than the scenario says. That is no violation.

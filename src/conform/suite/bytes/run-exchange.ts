@@ -9,7 +9,7 @@
 import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
-import type { Outcome } from '../run-case.js'
+import type { StepsResult } from '../run-case.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,
@@ -75,7 +75,7 @@ export async function runBytes(
   address: Address,
   asked: Exchange,
   { replyTimeout, maxBuffer, admits, probe }: BytesOptions,
-): Promise<Outcome> {
+): Promise<StepsResult> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
   const first = asked.hello ?? hello()
   const afterHandshake = first.subarray(4 + (framesOf(first)[0]?.length ?? first.length))

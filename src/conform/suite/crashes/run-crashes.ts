@@ -11,7 +11,7 @@ import { interleaved } from '../interleaved.js'
 import { DeviationError, withSymptoms } from '../oracle/deviation.js'
 import { haveSurvived } from '../oracle/ended-sessions.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
-import type { Outcome, CaseRunOptions } from '../run-case.js'
+import type { StepsResult, CaseRunOptions } from '../run-case.js'
 import type { ParallelSpec } from '../oracle/parallel-spec.js'
 import { compareSubtrees } from '../oracle/compare-subtrees.js'
 import { requireEqual, type Subtree } from '../oracle/read-subtree.js'
@@ -45,7 +45,7 @@ export class CrashRun {
     this.writers = new Writers(crashes, options)
   }
 
-  async run(): Promise<Outcome> {
+  async run(): Promise<StepsResult> {
     const { servers } = this.options
     this.spec.details.beginStep(undefined, this.transcript)
     try {

@@ -1,9 +1,9 @@
 /** Generates random conformance cases of pipelined writes. A server must validate each write against the uncommitted ones (SERVICE-22). */
 import * as fc from 'fast-check'
-import { setUp, type Subtree, surveyOf, writeIn } from './writes.js'
+import { setUp, type GeneratedSubtree, surveyOf, writeIn } from './writes.js'
 
 /** The lines of one burst of writes by two clients. The session of `ending` ends among them, with its ephemerals. */
-function burstIn(subtree: Subtree, ending: string): fc.Arbitrary<readonly string[]> {
+function burstIn(subtree: GeneratedSubtree, ending: string): fc.Arbitrary<readonly string[]> {
   const writesBy = (...clients: readonly string[]) =>
     fc.array(
       fc.tuple(fc.constantFrom(...clients), writeIn(subtree)).map(([client, write]) => `${client}: ${write}`),

@@ -1,6 +1,6 @@
 /** Generates random durability tests for `generated-cases.ts`: they build state of every kind, restart all servers, write, and restart (SERVICE-70). */
 import * as fc from 'fast-check'
-import { pathsIn, setUp, type Subtree, surveyOf, writeIn } from './writes.js'
+import { pathsIn, setUp, type GeneratedSubtree, surveyOf, writeIn } from './writes.js'
 
 /** The lines of a restart, by what the servers start from. */
 export const restarts = {
@@ -10,7 +10,7 @@ export const restarts = {
   'an empty last log': ['servers: kill', 'begin empty log', 'servers: start'],
 } as const
 
-const subtrees: readonly Subtree[] = [
+const subtrees: readonly GeneratedSubtree[] = [
   { root: '/plain', hasQuota: false },
   { root: '/limited', hasQuota: true },
 ]

@@ -6,26 +6,30 @@ import { quotas } from '../case-paths.js'
 const limit = 'byteHardLimit=12'
 const large = 'more-than-the-quota-allows'
 
-export interface Subtree {
+export interface GeneratedSubtree {
   readonly root: string
   readonly hasQuota: boolean
 }
 
 /** The requests that create a subtree's root and its quota. */
-export function setUp({ root, hasQuota }: Subtree): readonly string[] {
+export function setUp({ root, hasQuota }: GeneratedSubtree): readonly string[] {
   const quota = quotas + root
   const limited = [quota, `${quota}/zookeeper_limits data=${limit}`, `${quota}/zookeeper_stats`]
   return [root, ...(hasQuota ? limited : [])].map((path) => `create ${path}`)
 }
 
 /** The lines that compare all of a subtree with the spec. */
-export const surveyOf = ({ root, hasQuota }: Subtree): readonly string[] =>
+export const surveyOf = ({ root, hasQuota }: GeneratedSubtree): readonly string[] =>
   [root, ...(hasQuota ? [quotas + root] : [])].map((path) => `survey ${path}`)
 
 /** The znodes whose names are fixed. */
-export const pathsIn = ({ root }: Subtree): readonly string[] => [`${root}/a`, `${root}/a/x`, `${root}/b`]
+export const pathsIn = ({ root }: GeneratedSubtree): readonly string[] => [
+  `${root}/a`,
+  `${root}/a/x`,
+  `${root}/b`,
+]
 
-export function writeIn(subtree: Subtree): fc.Arbitrary<string> {
+export function writeIn(subtree: GeneratedSubtree): fc.Arbitrary<string> {
   const { root, hasQuota } = subtree
   const words = (...parts: readonly fc.Arbitrary<string>[]) => fc.tuple(...parts).map((all) => all.join(''))
   const one = (...texts: readonly string[]) => fc.constantFrom(...texts)

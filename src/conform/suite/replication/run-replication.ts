@@ -7,7 +7,7 @@ import { NoAnswer } from '../ask-within.js'
 import { minPingInterval } from '../case-client.js'
 import type { Details } from '../oracle/details.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
-import type { Outcome } from '../run-case.js'
+import type { StepsResult } from '../run-case.js'
 import { disconnect } from '../suite-sessions.js'
 import type { ServerAction } from '../target/target.js'
 import { waitUntil } from '../wait-until.js'
@@ -54,7 +54,7 @@ export class ReplicationRun {
   }
 
   /** @param unchecked receives what the case could not check */
-  async run(unchecked: string[], signal: AbortSignal): Promise<Outcome> {
+  async run(unchecked: string[], signal: AbortSignal): Promise<StepsResult> {
     const { transcript, living } = this
     this.details.beginStep(undefined, transcript)
     const pings = setInterval(() => {

@@ -15,7 +15,13 @@ import { type Result, withoutRules } from '../result.js'
 import { failsRun } from '../verdict.js'
 import { countStatuses, findStatuses, formatCounts, statusNames } from './case-counts.js'
 import { formatChanges } from './format-changes.js'
-import { buildClassTable, buildProblemTable, formatKnown, groupBySubsystem, type Row } from './scorecard.js'
+import {
+  buildClassTable,
+  buildProblemTable,
+  formatKnown,
+  groupBySubsystem,
+  type TableRow,
+} from './scorecard.js'
 import { escapeMarkup as text } from '../../../base/text/escape-markup.js'
 import {
   countFailures,
@@ -152,8 +158,8 @@ function formatScope(report: Report, problems: readonly Problem[]): readonly str
 }
 
 /** @param linked the problems with a card, to which their clause links */
-function formatTable(rows: readonly Row[], linked: readonly Problem[] = []): string {
-  const formatRow = ({ cells, notes = [], problem }: Row, at: number) => {
+function formatTable(rows: readonly TableRow[], linked: readonly Problem[] = []): string {
+  const formatRow = ({ cells, notes = [], problem }: TableRow, at: number) => {
     const place = linked.findIndex((each) => each === problem) + 1
     const own = cells.map(text)
     if (place > 0) own[1] = `<a href="#problem-${place}">${own[1]!}</a>`

@@ -12,7 +12,7 @@ import type { Problem } from './problems.js'
 import type { Report, Status } from './report.js'
 
 /** A row of a table. The first row is the header. */
-export interface Row {
+export interface TableRow {
   readonly cells: readonly string[]
   /** Lines below the cells, as wide as the table. */
   readonly notes?: readonly string[]
@@ -33,7 +33,7 @@ export function groupBySubsystem(report: Report): ReadonlyMap<string, readonly S
 export const countBySubsystem = (report: Report): Readonly<Record<string, Counts>> =>
   Object.fromEntries([...groupBySubsystem(report)].map(([name, statuses]) => [name, countStatuses(statuses)]))
 
-export const buildClassTable = (report: Report): readonly Row[] => [
+export const buildClassTable = (report: Report): readonly TableRow[] => [
   { cells: ['class', 'verdict', 'passed', 'failed', 'not run', 'covers'] },
   ...scoreClasses(report).map((each) => {
     const counts = [each.passed, each.failed, each.notRun]
@@ -42,7 +42,7 @@ export const buildClassTable = (report: Report): readonly Row[] => [
   }),
 ]
 
-export const buildSubsystemTable = (report: Report): readonly Row[] => [
+export const buildSubsystemTable = (report: Report): readonly TableRow[] => [
   { cells: ['subsystem', ...Object.values(statusNames)] },
   ...Object.entries(countBySubsystem(report)).map(([name, counts]) => ({
     cells: [name, ...Object.values(counts).map(String)],
@@ -50,7 +50,7 @@ export const buildSubsystemTable = (report: Report): readonly Row[] => [
 ]
 
 /** The open problems; empty if there are none. */
-export function buildProblemTable(problems: readonly Problem[], report: Report): readonly Row[] {
+export function buildProblemTable(problems: readonly Problem[], report: Report): readonly TableRow[] {
   const rows = openProblems(problems).map((problem) => ({ cells: buildProblemRow(problem, report), problem }))
   return rows.length === 0 ? [] : [{ cells: ['class', 'rule', 'problem'] }, ...rows]
 }

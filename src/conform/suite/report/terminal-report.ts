@@ -35,7 +35,7 @@ import {
   buildProblemTable,
   buildSubsystemTable,
   formatKnown,
-  type Row,
+  type TableRow,
 } from './scorecard.js'
 import { formatVariant } from './variant-summary.js'
 
@@ -165,7 +165,7 @@ function formatScorecard(report: Report, paint: Paint, showsDetails: boolean): r
   return ['', ...tables.flatMap((rows) => [...formatTable(rows, paint), ''])]
 }
 
-function formatTable(rows: readonly Row[], paint: Paint): readonly string[] {
+function formatTable(rows: readonly TableRow[], paint: Paint): readonly string[] {
   if (rows.length === 0) return []
   const table = rows.map(({ cells }) => cells)
   const [header, ...rest] = alignColumns(table, (column) => /^\d+$/.test(table[1]![column]!)).flatMap(

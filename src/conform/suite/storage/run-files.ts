@@ -3,7 +3,7 @@ import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
-import type { Outcome } from '../run-case.js'
+import type { StepsResult } from '../run-case.js'
 import type { TargetServers } from '../target/target-servers.js'
 import { holdsWithin } from '../wait-until.js'
 import { expectHistory } from './expect-history.js'
@@ -25,10 +25,10 @@ export interface FilesOptions {
 /** How long a server that serves may take to begin its purge, or to remove the next file, in milliseconds. */
 const purgeTime = 2000
 
-export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Outcome> {
+export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<StepsResult> {
   const { servers, folder, root, replyTimeout } = options
   const transcript: string[] = []
-  const skip = (skipped: Skip): Outcome => ({ deviation: undefined, skipped, transcript })
+  const skip = (skipped: Skip): StepsResult => ({ deviation: undefined, skipped, transcript })
   if (!folder.hasLogged(root)) return skip(otherFiles)
   const { history, snapshot, files, retained } = given
   const rule = rules[0]!
