@@ -3,7 +3,7 @@
 import test from 'ava'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { CreateMode, ErrorCode } from '../../spec/vocabulary/index.js'
 import { firstOfFreePorts } from '../../src/base/io/free-ports.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
@@ -50,6 +50,9 @@ test.serial(
       await new Promise((resolve) => setTimeout(resolve, 100))
       if (child.exitCode !== null) t.fail(said)
     }
+    const [, folder] = /server 1 starts: .*, data in (.*)/.exec(said)!
+    t.regex(readFileSync(`${folder}/zoo.cfg`, 'utf8'), /^admin\.enableServer=false$/m)
+    t.notRegex(said, /http:/)
     client.destroy()
     const again = await anyClient(ports, { sessionId, passwd })
     t.is(again.sessionId, sessionId)

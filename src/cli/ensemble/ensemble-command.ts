@@ -24,7 +24,7 @@ export const syntax = defineSyntax({
     ),
     'admin-port': flag.text(
       'N',
-      "the first server's admin port; the others use the next ones (default: free ports from 8080 on)",
+      "offer status pages by HTTP: the first server's port, such as 8080; the others use the next ones",
     ),
     'data-dir': flag.text(
       'D',
@@ -66,29 +66,26 @@ export async function main(args: readonly string[], output: Output = terminal())
   }
 }
 
-/** The first of `size` consecutive ports of each kind. Ports without a flag are free ones, apart from those of the other kind. */
-async function firstPorts(flags: Flags, size: number): Promise<{ clientPort: number; adminPort: number }> {
-  // The flags are parsed here, because their maximum depends on the number of servers. 0 stands for a missing flag.
-  const [client = 0, admin = 0] = (['client-port', 'admin-port'] as const).map((name) =>
-    flags[name] === undefined ? 0 : flag.readWhole(flags[name], `--${name}`, { max: 65_536 - size }),
+/** The first of `size` consecutive ports of each kind. Without a flag, the clients get free ones, and there is no admin server. */
+async function firstPorts(
+  flags: Flags,
+  size: number,
+): Promise<{ clientPort: number; adminPort: number | undefined }> {
+  // The flags are parsed here, because their maximum depends on the number of servers.
+  const [client, adminPort] = (['client-port', 'admin-port'] as const).map((name) =>
+    flags[name] === undefined ? undefined : flag.readWhole(flags[name], `--${name}`, { max: 65_536 - size }),
   )
-  const overlap = (one: number, other: number) => Math.abs(one - other) < size
-  const free = async (from: number, other: number) => {
-    const first = await firstOfFreePorts(size, from)
-    return overlap(first, other) ? firstOfFreePorts(size, other + size) : first
-  }
-  const clientPort = client || (await free(2181, admin))
-  const adminPort = admin || (await free(8080, clientPort))
-  if (overlap(clientPort, adminPort))
-    throw new UsageError(
-      `--admin-port ${admin} overlaps --client-port ${client}; expected ports that are at least ${size} apart`,
-    )
-  return { clientPort, adminPort }
+  const clientPort = client ?? (await firstOfFreePorts(size, 2181))
+  if (adminPort === undefined || Math.abs(clientPort - adminPort) >= size) return { clientPort, adminPort }
+  if (client === undefined) return { clientPort: await firstOfFreePorts(size, adminPort + size), adminPort }
+  throw new UsageError(
+    `--admin-port ${adminPort} overlaps --client-port ${client}; expected ports that are at least ${size} apart`,
+  )
 }
 
 async function run(
   servers: LocalEnsemble,
-  adminPort: number,
+  adminPort: number | undefined,
   killEvery: number | undefined,
   output: Output,
 ): Promise<number> {
@@ -107,7 +104,7 @@ async function run(
     print(`server ${sid} starts: client port 127.0.0.1:${clientPort}, data in ${folder}`)
   servers.startAll((sid, why) => print(`server ${sid} exited: ${why}`))
   print(`connect to ${servers.connectString}; Ctrl-C stops all servers`)
-  print(`watch them at http://127.0.0.1:${adminPort}/`)
+  if (adminPort !== undefined) print(`watch them at http://127.0.0.1:${adminPort}/`)
   const killing =
     killEvery === undefined ? undefined : killLeaders(servers, killEvery, print, () => isStopping)
   let printed = ''

@@ -13,7 +13,7 @@ interface LocalEnsembleOptions {
   /** The first server's port for clients; the others have the next ones. */
   readonly clientPort: number
   /** The port of the first server's page; the others have the next ones. Without it there are none. */
-  readonly adminPort?: number
+  readonly adminPort?: number | undefined
   /** Milliseconds. */
   readonly tickTime: number
   /** Each server has a folder in it, with its data. */
