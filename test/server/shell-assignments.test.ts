@@ -1,4 +1,4 @@
-/** A start script has the effect that it has in bash, or the server refuses it and shows how bash can load it. */
+/** The syntax of start scripts is read as in bash, or the server refuses it and shows how bash can load it. */
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -63,7 +63,8 @@ test('a restriction that a start script passes is obeyed', (t) => {
     ['zoo.cfg', {}, { 'zookeeper-env.sh': `export SERVER_JVMFLAGS="${options}"` }],
     [undefined, { ZOOCFGDIR: '~', ZOOCFG: 'secure.cfg' }],
     [undefined, { ZOOCFG: '~/secure.cfg' }],
-    [undefined, { ZOOCFGDIR: '~' }, { 'zookeeper-env.sh': 'ZOOCFG=secure.cfg' }],
+    ['secure.cfg', {}, { 'zookeeper-env.sh': 'ZOOCFG=secure.cfg; ZOOCFGDIR=$ZOOCFGDIR/' }],
+    ['zoo.cfg', { _JAVA_OPTIONS: '' }, { 'java.env': `_JAVA_OPTIONS="${options}"` }],
     [undefined, { ZOO_CFG_EXTRA: keys }],
     [undefined, bitnamiKeys],
     [undefined, confluentKeys],
@@ -109,6 +110,54 @@ test('a restriction that doesn’t count stops the start, and is named', (t) => 
       { instanceOf: ConfigError, message: new RegExp(name) },
       JSON.stringify(way),
     )
+})
+
+test('a script that steers Apache’s own script, or has an invisible fault, is refused with the cause', (t) => {
+  for (const [message, files] of [
+    [/changes ZOOCFGDIR to "\/site"/, { 'zookeeper-env.sh': 'ZOOCFGDIR=/site' }],
+    [/changes ZOOCFG to "secure\.cfg"/, { 'zookeeper-env.sh': 'ZOOCFG=secure.cfg' }],
+    [/java\.env: it changes ZOOCFG /, { 'java.env': 'ZOOCFG=$ZOOCFGDIR/secure.cfg' }],
+    [/:1: JAVA_TOOL_OPTIONS is not exported/, { 'java.env': 'JAVA_TOOL_OPTIONS=-Dzookeeper.skipACL=yes' }],
+    [/:1: ZK_SERVER_HEAP contains options/, { 'java.env': `ZK_SERVER_HEAP="9m ${options} -Xms9"` }],
+    [/:1: the script has Windows line ends/, { 'java.env': 'JVMFLAGS="-Xmx1g"\r\n' }],
+    [/:1: the script begins with a byte order mark/, { 'java.env': '\uFEFFJVMFLAGS="-Xmx1g"\n' }],
+  ] as const)
+    for (const file of ['zoo.cfg', undefined])
+      t.throws(() => read(t, file, { ZOOCFGDIR: '~' }, files), { instanceOf: ConfigError, message })
+})
+
+test('an option of Java’s own TLS or SASL is obeyed, or refused where it would restrict access', (t) => {
+  const tls = 'dataDir=/d\nsecureClientPort=2281\nssl.keyStore.location=/k\n'
+  const quorum = 'dataDir=/d\nssl.quorum.keyStore.location=/k\n'
+  const sasl = 'dataDir=/d\njava.security.auth.login.config=/j\n'
+  const withOption = (option: string, settings: string, variable = 'JVMFLAGS') =>
+    read(t, 'zoo.cfg', { [variable]: `-D${option}` }, { 'zoo.cfg': settings }).config
+  const revocation = 'com.sun.net.ssl.checkRevocation=TRUE'
+  t.like(withOption(revocation, tls), { tls: { crl: true }, quorumTls: { crl: true } })
+  t.like(withOption(revocation, `${tls}ssl.crl=false`), { tls: { crl: false }, quorumTls: { crl: true } })
+  t.throws(() => withOption(revocation, tls, 'KAFKA_OPTS'), { message: /in the key ssl\.crl$/ })
+  for (const [option, refused, accepted] of [
+    ['jdk.tls.server.protocols=TLSv1.3', tls, `${tls}ssl.enabledProtocols=TLSv1.3`],
+    ['jdk.tls.client.protocols=TLSv1.3', quorum, tls],
+    ['jdk.tls.server.cipherSuites=TLS_AES_256_GCM_SHA384', quorum, sasl],
+    ['jdk.tls.namedGroups=secp384r1', tls, sasl],
+    ['jdk.tls.maxCertificateChainLength=2', tls, sasl],
+    ['jdk.tls.optionOfAFutureRelease=true', tls, sasl],
+    ['ocsp.enable=true', tls, sasl],
+    ['javax.security.sasl.qop=auth-conf', sasl, tls],
+    ['java.security.properties=/strict', sasl, 'dataDir=/d'],
+  ] as const) {
+    t.throws(() => withOption(option, refused), {
+      message: new RegExp(`-D${option.split('=')[0]} may restrict`),
+    })
+    t.notThrows(() => withOption(option, accepted), option)
+  }
+  t.throws(() => withOption('java.security.manager', 'dataDir=/d'), { message: /may restrict/ })
+  for (const option of [
+    ...['jdk.tls.ephemeralDHKeySize=2048', 'jdk.tls.server.protocols=TLSv1.3,TLSv1.2', 'ocsp.enable=false'],
+    ...['com.sun.net.ssl.checkRevocation=false', 'javax.net.debug=all', 'sun.security.krb5.debug=true'],
+  ])
+    t.false(withOption(option, tls + sasl).tls.crl, option)
 })
 
 test('Java removes quotes within an option, but a shell doesn’t remove those in a variable', (t) => {

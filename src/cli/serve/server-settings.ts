@@ -13,6 +13,7 @@ import {
   linesOfJavaOptions,
   propertiesOfJavaOptions,
 } from '../../server/config/environment/java-options.js'
+import { applyJavaSecurity } from '../../server/config/environment/java-security.js'
 import {
   rejectUnusedKafkaOptions,
   rejectUnusedVariables,
@@ -42,6 +43,7 @@ export function serverSettings(file: string | undefined, given: Environment): Se
         ? readEnvironment(environment, readText, options)
         : readDefaults(options)
   read.config.javaProperties = propertiesOfJavaOptions(environment, places, file, readOptionFile)
+  applyJavaSecurity(read)
   if (!isOfImage) rejectUnusedVariables(environment, read, file ?? 'the defaults')
   const unused = [
     ...(isOfKafka(environment, file) ? [] : rejectUnusedKafkaOptions(environment, read, readIfPresent)),

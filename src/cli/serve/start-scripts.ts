@@ -1,27 +1,19 @@
 /** Finds the scripts that Apache's and Debian's start scripts load, and reads their variables. It runs nothing. */
 import { readFileSync, statSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
-import { shellWord } from '../../base/text/shell-word.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import type { Environment } from '../../server/config/environment/container-variables.js'
 import { readAssignments } from '../../server/config/environment/shell-assignments.js'
+import { readByJava } from '../../server/config/environment/split-options.js'
 import { withOwner } from '../../server/io/disk/file-owners.js'
 import { reasonOf } from '../../server/storage/errors.js'
-
-/** Lists the scripts that a shell has loaded already. It has their paths, so that a script which is added later still counts. */
-const skipVariable = 'ZOOSPEC_SKIP_SCRIPTS'
+import { formatLoadingCommand, loaded, passedOptions, type Scripts, spliced } from './loading-command.js'
 
 /** The environment after the scripts. */
 interface SourcedEnvironment {
   readonly environment: Environment
   /** Where the variables were assigned. */
   readonly places: ReadonlyMap<string, string>
-}
-
-/** The scripts of one directory, in the order in which they are loaded. */
-interface Scripts {
-  readonly folder: string
-  readonly files: readonly string[]
 }
 
 /**
@@ -36,33 +28,107 @@ export function withScripts(given: Environment, file: string | undefined): Sourc
   const apache = findScripts(folders, (folder) =>
     ['zookeeper-env.sh', 'java.env'].map((name) => join(folder, name)),
   )
-  const skipped = (given[skipVariable] ?? '').split(delimiter).map((path) => resolve(path))
+  const skipped = (given[loaded.scripts] ?? '').split(delimiter).map((path) => resolve(path))
   const environment = { ...given }
   const places = new Map<string, string>()
-  const load = (scripts: Scripts | undefined) => {
-    if (scripts === undefined) return
+  const exported = new Set(Object.keys(given))
+  const load = (script: string) => {
+    if (skipped.includes(script)) return
+    const text = readScript(script)
+    const read = readAssignments(text, environment)
+    if ('unknownLine' in read) {
+      const command = `To keep it, let a shell load the script: ${formatLoadingCommand(debian, apache, given)}`
+      throw new ConfigError(
+        `${script}:${read.unknownLine}: ${findHiddenFault(text) ?? `only a shell can evaluate this line, and it may restrict access; expected a comment or NAME="VALUE". ${command}`}`,
+      )
+    }
+    for (const { name, value, line } of read.assignments) {
+      environment[name] = value
+      places.set(name, `${script}:${line}`)
+    }
+    for (const name of read.exported) exported.add(name)
+  }
+  if (debian !== undefined) environment['ZOOCFGDIR'] = debian.folder
+  debian?.files.forEach(load)
+  // Only Debian's service passes JAVA_OPTS to Java, and only Debian's scripts may choose the file with the settings.
+  const { JAVA_OPTS, ZOOCFG } = environment
+  const ofDebian = places.get('JAVA_OPTS') ?? debian?.files.find((each) => skipped.includes(each))
+  if (apache !== undefined) {
+    const { folder, files } = apache
+    const usual = resolve(folder, given['ZOOCFG'] || 'zoo.cfg')
+    const check = (place: string, { ZOOCFGDIR = '', ZOOCFG: named = '' }: Environment) => {
+      if (resolve(ZOOCFGDIR) !== folder) throw refuseSteering(place, 'ZOOCFGDIR', ZOOCFGDIR)
+      if (![usual, file && resolve(file)].includes(resolve(folder, named || 'zoo.cfg')))
+        throw refuseSteering(place, 'ZOOCFG', named)
+    }
     // Debian's script names Debian's directory, even in a copy.
-    environment['ZOOCFGDIR'] = scripts.folder
-    for (const script of scripts.files.filter((each) => !skipped.includes(each))) {
-      const read = readAssignments(readScript(script), environment)
-      if ('unknownLine' in read)
-        throw new ConfigError(
-          `${script}:${read.unknownLine}: only a shell can evaluate this line, and it may restrict access; expected a comment or NAME="VALUE". To keep it, let a shell load the script: ${formatCommand(debian, apache, given['ZOOCFGDIR'] ?? '')}`,
-        )
-      for (const { name, value, line } of read.assignments) {
-        environment[name] = value
-        places.set(name, `${script}:${line}`)
-      }
+    Object.assign(environment, { ZOOCFGDIR: folder, ZOOCFG: given['ZOOCFG'] })
+    for (const script of files) {
+      // Between the two scripts, Apache turns the file's name into its path.
+      if (script.endsWith('java.env'))
+        environment['ZOOCFG'] = resolve(folder, environment['ZOOCFG'] || 'zoo.cfg')
+      load(script)
+      check(
+        script,
+        skipped.includes(script)
+          ? { ZOOCFGDIR: given[loaded.folder], ZOOCFG: given[loaded.file] }
+          : environment,
+      )
     }
   }
-  load(debian)
-  // Only Debian's service passes JAVA_OPTS to Java.
-  const { JAVA_OPTS } = environment
-  const ofDebian = places.get('JAVA_OPTS') ?? debian?.files.find((each) => skipped.includes(each))
-  load(apache)
+  rejectUnpassed(environment, places, exported)
   if (ofDebian === undefined) places.delete('JAVA_OPTS')
   else places.set('JAVA_OPTS', ofDebian)
-  return { environment: { ...environment, JAVA_OPTS }, places }
+  rejectOtherStart(given)
+  return { environment: { ...environment, JAVA_OPTS, ZOOCFG }, places }
+}
+
+function refuseSteering(script: string, name: string, value: string): ConfigError {
+  return new ConfigError(
+    `${script}: it changes ${name} to "${value}", so Apache's script would read other files, which may restrict access; expected no such assignment. Set ${name} in the server's environment instead`,
+  )
+}
+
+/** Refuses options in variables that Java would never see, or would see only by accident. */
+function rejectUnpassed(
+  environment: Environment,
+  places: ReadonlyMap<string, string>,
+  exported: ReadonlySet<string>,
+): void {
+  for (const name of readByJava)
+    if (environment[name] && !exported.has(name))
+      throw new ConfigError(
+        `${places.get(name)}: ${name} is not exported, so Java would never get its options; expected export ${name}, or no such line`,
+      )
+  for (const name of spliced)
+    if (filterOptions(environment[name] ?? '').length > 0)
+      throw new ConfigError(
+        `${places.get(name) ?? 'the environment'}: ${name} contains options for Java, which may restrict access; expected them in SERVER_JVMFLAGS`,
+      )
+}
+
+/** Nobody knows which of `start` and `start-foreground` has started Apache's server, so the scripts must treat them alike. */
+function rejectOtherStart(given: Environment): void {
+  const other = given[loaded.inForeground]
+  if (other === undefined) return
+  const own = [loaded.file, ...passedOptions, ...readByJava].map((name) => given[name] ?? '').join(' ')
+  if (filterOptions(`@${own}`).join(' ') !== filterOptions(`@${other}`).join(' '))
+    throw new ConfigError(
+      `${given[loaded.scripts]}: the settings for "zkServer.sh start" differ from those for "start-foreground", and either may restrict access; expected the same for both`,
+    )
+}
+
+/** The words that can set a property. Others, such as the name of a log of the garbage collector, may change with each run. */
+const filterOptions = (text: string): readonly string[] =>
+  text.split(/\s+/).filter((word) => /^["']?(-D|@|-XX:VMOptionsFile=)/.test(word))
+
+/** A fault that editors don't show, and that would garble the script for a shell too. */
+function findHiddenFault(text: string): string | undefined {
+  if (text.startsWith('\uFEFF'))
+    return 'the script begins with a byte order mark, which a shell takes for part of the line; expected UTF-8 without one'
+  return text.includes('\r\n')
+    ? 'the script has Windows line ends (CRLF), which a shell takes for part of each line; expected LF, as dos2unix writes it'
+    : undefined
 }
 
 /** Debian's service reads `/etc/zookeeper/conf/environment`, then `/etc/default/zookeeper`. */
@@ -93,36 +159,4 @@ function readScript(file: string): string {
       `${file} can't be read (${reasonOf(withOwner(error))}); it may restrict access, so let this user read it`,
     )
   }
-}
-
-/**
- * The running command, behind a shell that loads the scripts as Apache's would. It passes the variables on by name, because scripts
- * needn't export them. It has no double quotes, which a log in JSON would escape; an empty IFS keeps the values whole instead.
- */
-function formatCommand(
-  debian: Scripts | undefined,
-  apache: Scripts | undefined,
-  givenFolder: string,
-): string {
-  const load = ({ folder, files }: Scripts) => [
-    `ZOOCFGDIR=${shellWord(folder)}`,
-    ...files.map((file) => `. ${shellWord(file)}`),
-  ]
-  const files = [debian, apache].flatMap((scripts) => scripts?.files ?? [])
-  const prefix = apache && shellWord(dirname(apache.folder))
-  const passed = [
-    // The server must find the same scripts again.
-    `ZOOCFGDIR=${givenFolder && shellWord(givenFolder)}`,
-    ...['ZOOCFG', 'SERVER_JVMFLAGS', 'JVMFLAGS'].map((name) => `${name}=$${name}`),
-    ...(debian ? ['JAVA_OPTS=$debian_opts'] : []),
-    `${skipVariable}=${shellWord(files.join(delimiter))}`,
-  ]
-  const steps = [
-    'set -a',
-    ...(debian ? [...load(debian), 'debian_opts=$JAVA_OPTS'] : []),
-    ...(apache ? [`ZOOKEEPER_PREFIX=${prefix} ZOOBINDIR=${prefix}/bin`, ...load(apache)] : []),
-    'set +u; IFS=',
-    ['exec env', ...passed, ...process.argv.map(shellWord)].join(' '),
-  ]
-  return `bash -c ${shellWord(steps.join('; '))}`
 }

@@ -29,7 +29,7 @@ The server warns about unknown \`ZOO_…\` variables, and in Confluent's setup a
 
 ## Options for Java
 
-An existing start script or image may pass settings as options for Java, as in \`JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=true\`. zoospec reads these options too, because ignoring one could let clients in. It either obeys such a restriction, or refuses to start and reports it. \`-Dzookeeper.KEY=VALUE\` sets any key that \`zoo.cfg\` doesn't set, and \`-Djava.security.auth.login.config=FILE\` specifies a JAAS file. Other options have no effect.
+An existing start script or image may pass settings as options for Java, as in \`JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=true\`. zoospec reads these options too, because ignoring one could let clients in. It either obeys such a restriction, or refuses to start and reports it. \`-Dzookeeper.KEY=VALUE\` sets any key that \`zoo.cfg\` doesn't set, and \`-Djava.security.auth.login.config=FILE\` specifies a JAAS file. Of Java's own options, [those for TLS and SASL](#options-of-javas-tls-and-sasl) matter too, and the others have no effect.
 
 | start script | variables with options; a later one overrides an earlier one |
 | --- | --- |
@@ -41,10 +41,31 @@ An existing start script or image may pass settings as options for Java, as in \
 - The options in \`@FILE\` and \`-XX:VMOptionsFile=FILE\` count too. In these files and in Java's own three variables, quotes work as they do in Java. The other variables pass through a shell, which leaves quotes in place, so the server refuses a restriction whose name contains one.
 - Without a file as argument, the server reads \`zoo.cfg\` in the directory \`ZOOCFGDIR\`, or the file that \`ZOOCFG\` specifies.
 
+### Options of Java's TLS and SASL
+
+The option \`com.sun.net.ssl.checkRevocation\` is the default of \`ssl.crl\` and \`ssl.quorum.crl\`, as in Apache 3.10. zoospec can't obey the following options, so it refuses to start with them:
+
+| option | refused if the server has | use instead |
+| --- | --- | --- |
+| \`jdk.tls.server.protocols\`, \`jdk.tls.client.protocols\` | a key store, without the key on the right | \`ssl.enabledProtocols\`, \`ssl.quorum.enabledProtocols\` |
+| \`jdk.tls.server.cipherSuites\`, \`jdk.tls.client.cipherSuites\` | a key store, without the key on the right | \`ssl.ciphersuites\`, \`ssl.quorum.ciphersuites\` |
+| other options of TLS and certificates, such as \`jdk.tls.namedGroups\` and \`ocsp.enable\` | a key store | |
+| \`javax.security.sasl.…\`, \`jdk.sasl.…\`, \`sun.security.krb5.principal\` | a JAAS file | |
+| \`java.security.properties\` | a key store or a JAAS file | |
+| \`java.security.manager\` | any settings | a firewall |
+
+Options that are known to restrict nothing here, such as \`jdk.tls.ephemeralDHKeySize\`, are ignored. zoospec doesn't read the file \`java.security\` of a Java installation.
+
 ### Start scripts
 
 The scripts \`zookeeper-env.sh\` and \`java.env\`, in the directory \`ZOOCFGDIR\` or alongside \`zoo.cfg\`, can set these variables. Before them, the server reads Debian's and Ubuntu's script \`environment\` in that directory, and then \`/etc/default/zookeeper\` if the directory is \`/etc/zookeeper/conf\`. \`JAVA_OPTS\` counts only if one of these two assigns it.
 
 The server runs nothing. It understands comments, \`export\`, and one assignment at a time, with quotes, \`$NAME\` and \`\${NAME}\`. That covers Debian's stock files. At any other line, such as a condition, a command or an include, it refuses to start, because that line could restrict access.
 
-To keep such a script, start the server with the command that the refusal prints. In it, \`bash\` loads the scripts, and lists their paths in \`ZOOSPEC_SKIP_SCRIPTS\`, so that the server doesn't read them again. The command assumes that Apache's \`bin\` directory is next to that of the scripts. \`zoospec configuration\` and \`zoospec status\` read the same scripts, and print their own command.`
+It also refuses a script in these cases, where Apache's script would not do what the line seems to say:
+
+- \`zookeeper-env.sh\` or \`java.env\` changes \`ZOOCFGDIR\`, or points \`ZOOCFG\` to another file than the server's. Set them in the server's environment instead.
+- It assigns \`JAVA_TOOL_OPTIONS\`, \`JDK_JAVA_OPTIONS\` or \`_JAVA_OPTIONS\` without \`export\`.
+- A variable with another purpose, such as \`ZK_SERVER_HEAP\`, \`JMXPORT\` or \`ZOOMAIN\`, contains an option \`-D\`.
+
+To keep a script that only a shell can evaluate, start the server with the command that the refusal prints. In it, \`bash\` loads the scripts as \`zkServer.sh start\` would, and reports the result in the variables \`ZOOSPEC_LOADED_…\`. It loads them a second time with the argument \`start-foreground\`, and the server refuses to start if the settings differ. The command assumes that Apache's \`bin\` directory is next to that of the scripts. \`zoospec configuration\` and \`zoospec status\` read the same scripts, and print their own command.`

@@ -108,9 +108,18 @@ export function propertiesOfJavaOptions(
   file: string | undefined,
   read: ReadOptionFile,
 ): Readonly<Record<string, string>> {
-  const words = variablesOf(environment, places, file).flatMap((name) =>
-    findOptions(name, environment[name] ?? '', read),
-  )
+  return readProperties(environment, variablesOf(environment, places, file), read)
+}
+
+export const propertiesOfKafkaOptions = (environment: Environment, read: ReadOptionFile) =>
+  readProperties(environment, kafkaVariables(environment), read)
+
+function readProperties(
+  environment: Environment,
+  names: readonly string[],
+  read: ReadOptionFile,
+): Readonly<Record<string, string>> {
+  const words = names.flatMap((name) => findOptions(name, environment[name] ?? '', read))
   const pairs = words.flatMap((word) => {
     const [, key, value = ''] = /^-D([^=]+)(?:=([^]*))?$/.exec(word) ?? []
     return key === undefined ? [] : [[key, value] as const]

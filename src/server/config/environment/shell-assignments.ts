@@ -10,8 +10,10 @@ export interface Assignment {
   readonly value: string
 }
 
-/** All assignments of a script, or the first line that only a shell can evaluate. */
-export type ReadScript = { readonly assignments: readonly Assignment[] } | { readonly unknownLine: number }
+/** All assignments of a script and the names that it exports, or the first line that only a shell can evaluate. */
+export type ReadScript =
+  | { readonly assignments: readonly Assignment[]; readonly exported: readonly string[] }
+  | { readonly unknownLine: number }
 
 const name = String.raw`[A-Za-z_]\w*`
 /** A name that continues on the next line is left to the shell. */
@@ -20,7 +22,7 @@ const quoted = String.raw`"(?:[^"$\x60\\]|\\[^]|${variable})*"`
 const part = String.raw`[\w@%+=:,./*-]|'[^']*'|${quoted}|${variable}`
 const end = String.raw`(?:[ \t]*(?:;(?!;)|\n|$)|(?=[ \t]+#))`
 const statement = new RegExp(
-  String.raw`[ \t]*(?:#[^\n]*|\n|$|(?:export[ \t]+)?(${name})=((?:${part})*)${end}|export(?:[ \t]+${name})+${end})`,
+  String.raw`[ \t]*(?:#[^\n]*|\n|$|(export[ \t]+)?(${name})=((?:${part})*)${end}|export((?:[ \t]+${name})+)${end})`,
   'y',
 )
 
@@ -40,9 +42,10 @@ export function readAssignments(
   const lookUp = (name: string) =>
     special.test(name) ? undefined : (values.get(name) ?? (preset.test(name) ? undefined : ''))
   const assignments: Assignment[] = []
+  const exported: string[] = []
   for (let [at, line] = [0, 1]; at < text.length;) {
     statement.lastIndex = at
-    const [all, name, word = ''] = statement.exec(text) ?? []
+    const [all, keyword, name, word = '', names] = statement.exec(text) ?? []
     if (all === undefined) return { unknownLine: line }
     if (name !== undefined) {
       const value = expand(word, lookUp)
@@ -51,11 +54,13 @@ export function readAssignments(
         return { unknownLine: line }
       values.set(name, value)
       assignments.push({ line, name, value })
+      if (keyword !== undefined) exported.push(name)
     }
+    exported.push(...(names?.match(/\w+/g) ?? []))
     at += all.length
     line += all.split('\n').length - 1
   }
-  return { assignments }
+  return { assignments, exported }
 }
 
 /** Removes a word's quotes, and replaces its variables. Undefined if the value of one is unknown. */

@@ -7,7 +7,8 @@ import { ConfigError } from '../config-error.js'
 /** Reads a file of options. @param variable the variable that refers to it */
 export type ReadOptionFile = (file: string, variable: string) => string
 
-const readByJava = new Set(['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS'])
+/** The variables that Java finds in its environment. */
+export const readByJava = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS']
 
 /** The options in a variable, with those of each `@FILE` and `-XX:VMOptionsFile=FILE` in its place. Throws {@link ConfigError}. */
 export function findOptions(variable: string, text: string, read: ReadOptionFile): readonly string[] {
@@ -15,7 +16,7 @@ export function findOptions(variable: string, text: string, read: ReadOptionFile
     const file = reference.exec(option)?.[1]
     return file === undefined ? [option] : split(read(file, variable), file)
   }
-  return (readByJava.has(variable) ? splitQuoted(text, variable) : splitLikeShell(text))
+  return (readByJava.includes(variable) ? splitQuoted(text, variable) : splitLikeShell(text))
     .flatMap(include(/^@([^@][^]*)$/, splitArgumentFile))
     .flatMap(include(/^-XX:VMOptionsFile=([^]+)$/, splitQuoted))
 }

@@ -8,7 +8,8 @@ import { isHarmless, refusalOf, refusedKeys } from '../refused-keys.js'
 import { restrictsAccess } from '../strict-keys.js'
 import { type Environment, isOn } from './container-variables.js'
 import { forbidsAnonymous, linesOfVariables } from './environment.js'
-import { linesOfKafkaOptions } from './java-options.js'
+import { linesOfKafkaOptions, propertiesOfKafkaOptions } from './java-options.js'
+import { rejectJavaSecurity } from './java-security.js'
 import type { ReadOptionFile } from './split-options.js'
 
 /** Bitnami's switches, each with the key that does the same. */
@@ -59,6 +60,7 @@ export function rejectUnusedKafkaOptions(
         `${place}: ${key} restricts access, but ${why}; expected that option in SERVER_JVMFLAGS, or no such variable`,
       )
     }
+  rejectJavaSecurity(propertiesOfKafkaOptions(environment, readFile), read, "Kafka's variables")
   return [...new Set(lines.map(({ place }) => `${place} is ignored: ${why}`))]
 }
 
