@@ -63,7 +63,10 @@ export function checkTls(config: ServerConfig, places: ReadonlyMap<string, strin
     throw new ConfigError(
       `${address}: secureClientPortAddress is set, but not secureClientPort; expected secureClientPort=2281`,
     )
-  const unused = offeredKeys.find(({ key }) => key.startsWith('ssl.') && places.has(key))
+  // Between servers, the clients' trust store tells which certificates may be those of clients (TLS-66).
+  const hasEffect = (key: string) =>
+    /^ssl\.(server\.)?trustStore\./.test(key) && (config.sslQuorum || config.portUnification)
+  const unused = offeredKeys.find(({ key }) => key.startsWith('ssl.') && places.has(key) && !hasEffect(key))
   if (unused === undefined) return []
   const { key } = unused
   return [`${places.get(key)}: ${key} has no effect without secureClientPort or client.portUnification`]

@@ -54,6 +54,7 @@ class Sides {
       acceptsPlain: false,
       reloads: false,
       hosts: () => [],
+      suspect: async () => undefined,
       timeout: settings.handshakeTimeoutMs,
       logger: logMessagesTo(refusals, 'warn'),
     })

@@ -41,7 +41,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
   const https = tls && createHttps({ ...limits, ...tls.serverOptions() }, listener)
   // Prepended, so that the certificate is validated before HTTP reads a request.
   https?.prependListener('secureConnection', (socket) => {
-    const { refusal, certificate } = tls!.validate(socket)
+    const { refusal, certificates: [certificate] = [] } = tls!.validate(socket)
     if (refusal === undefined) return
     refused({ peer: peerOf(socket), ...(certificate && { subject: subjectName(certificate.raw) }) }, refusal)
     socket.destroy()

@@ -13,6 +13,7 @@ import { TlsError } from '../../../base/tls/tls-settings.js'
 import { peerMechanisms } from './peer-mechanisms.js'
 import { PeerTls } from './peer-tls.js'
 import { SocketPeerNetwork } from './socket-peer-network.js'
+import { suspectClients } from '../tls/client-certificates.js'
 import { type NameService, systemNames } from '../tls/named-host.js'
 import { TlsContext } from '../tls/tls-context.js'
 
@@ -46,11 +47,12 @@ export async function peerNetworks(
 }
 
 async function tlsOf(
-  { sslQuorum, portUnification, sslQuorumReloadCertFiles, quorumTls }: ServerConfig,
+  config: ServerConfig,
   hosts: () => readonly string[],
   names: NameService,
   logger: Logger,
 ): Promise<PeerTls | undefined> {
+  const { sslQuorum, portUnification, sslQuorumReloadCertFiles, quorumTls } = config
   if (!sslQuorum && !portUnification) return undefined
   try {
     const context = await TlsContext.load(quorumTls, logger)
@@ -60,6 +62,7 @@ async function tlsOf(
       acceptsPlain: portUnification,
       reloads: sslQuorumReloadCertFiles,
       hosts,
+      suspect: suspectClients(config),
       names,
       timeout: quorumTls.handshakeTimeoutMs,
       logger,

@@ -6,6 +6,7 @@ import type { Logger } from '../../../base/platform/logger.js'
 import { PeerRefusal } from '../../../base/platform/peer-network.js'
 import { resetSocket } from '../../../base/io/reset-socket.js'
 import type { SocketSecurity } from './socket-peer-network.js'
+import type { ClientSuspicion } from '../tls/client-certificates.js'
 import { firstByte } from '../tls/first-byte.js'
 import type { NameService } from '../tls/named-host.js'
 import type { TlsContext } from '../tls/tls-context.js'
@@ -20,6 +21,7 @@ interface PeerTlsOptions {
   readonly reloads: boolean
   /** The hosts of all `server.N` lines. */
   readonly hosts: () => readonly string[]
+  readonly suspect: ClientSuspicion
   /** The system's by default. */
   readonly names?: NameService
   /** Milliseconds that a handshake may take. */
@@ -44,13 +46,13 @@ export class PeerTls implements SocketSecurity {
 
   async accept(socket: Socket): Promise<Socket | undefined> {
     const peer = `${socket.remoteAddress}:${socket.remotePort}`
-    const { context, hosts, names } = this.options
+    const { context, hosts, names, suspect } = this.options
     let accepted: TLSSocket | undefined
     try {
       const first = await this.firstAllowed(socket)
       if (first !== 'tls') return first && socket
       accepted = await handshake(socket, context)
-      const refusal = await context.refusalOf(accepted, undefined, hosts(), names) // TLS-63
+      const refusal = await context.refusalOf(accepted, undefined, { hosts: hosts(), names, suspect }) // TLS-63
       if (refusal !== undefined) throw new PeerRefusal(refusal)
       return accepted
     } catch (error) {
@@ -74,14 +76,14 @@ export class PeerTls implements SocketSecurity {
   }
 
   async connect(socket: Socket, host: string): Promise<Socket> {
-    const { context, isEncrypted, hosts, names } = this.options
+    const { context, isEncrypted, hosts, names, suspect } = this.options
     if (!isEncrypted) return socket
     const secured = connect({ ...context.clientOptions(host), socket })
     await new Promise<void>((resolve, reject) => {
       secured.once('secureConnect', resolve)
       secured.on('error', (error) => reject(handshakeFailed(error)))
     })
-    const refusal = await context.refusalOf(secured, host, hosts(), names)
+    const refusal = await context.refusalOf(secured, host, { hosts: hosts(), names, suspect })
     if (refusal !== undefined) throw new PeerRefusal(refusal)
     this.explainReset(secured)
     return secured

@@ -53,7 +53,28 @@ export async function misnamed(
   const [known] =
     name !== undefined && isIP(name) === 0 ? [name] : ((await reverse?.(plain).catch(none)) ?? [])
   if (isFor(known)) return undefined
-  const names = certificate.subjectAltName ?? certificate.subject.replaceAll('\n', ', ')
   const found = [plain, ...(known === undefined ? [] : [known])].join(' or ')
-  return [`its certificate is for ${names}, and not for ${found}`, ...elsewhere].join('; ')
+  return [`its certificate is for ${formatNames(certificate)}, and not for ${found}`, ...elsewhere].join('; ')
 }
+
+/** TLS-66: whether a certificate would fit one of these hosts, if it came from there. */
+export async function namesAnyHost(
+  certificate: X509Certificate,
+  hosts: readonly string[],
+  reverse: NameResolver | undefined,
+  resolve: NameResolver,
+): Promise<boolean> {
+  const fields = certificateFields(certificate.raw)
+  if (hosts.some((host) => isForHost(fields, javaAddress(host)))) return true
+  const fitting = hosts.map(async (name) => {
+    for (const address of await resolve(name))
+      if ((await misnamed(certificate, { address, name }, reverse, resolve)) === undefined) return true
+    throw new Error(`it doesn't name ${name}`)
+  })
+  // The first host that fits decides, so that a slow look-up of another one delays nobody.
+  return Promise.any(fitting).catch(() => false)
+}
+
+/** The hosts of a certificate, for messages. */
+export const formatNames = ({ subjectAltName, subject }: X509Certificate): string =>
+  subjectAltName ?? subject.replaceAll('\n', ', ')

@@ -5,8 +5,17 @@ import type { ConnectionOptions, TlsOptions, TLSSocket } from 'node:tls'
 import type { Logger } from '../../../base/platform/logger.js'
 import { reasonOf } from '../../storage/errors.js'
 import type { TlsSettings } from '../../../base/tls/tls-settings.js'
+import type { ClientSuspicion } from './client-certificates.js'
 import { type Material, readMaterial } from './key-material.js'
-import { misnamed, systemNames } from './named-host.js'
+import { formatNames, misnamed, type NameService, namesAnyHost, systemNames } from './named-host.js'
+
+/** What a member knows about the servers that may connect to it. */
+interface KnownEnsemble {
+  /** The hosts of all `server.N` lines. */
+  readonly hosts: readonly string[]
+  readonly names?: NameService | undefined
+  readonly suspect: ClientSuspicion
+}
 
 /** Milliseconds between two polls of the key store and the trust store. */
 const watchInterval = 500
@@ -66,8 +75,8 @@ export class TlsContext {
       requestCert: clientAuth !== 'none',
       rejectUnauthorized: false,
       handshakeTimeout: handshakeTimeoutMs,
-      // No session tickets: a resumed session would reuse an earlier verification of the certificate.
-      secureOptions: constants.SSL_OP_NO_TICKET,
+      // No session tickets: a resumed session would reuse an earlier verification of the certificate. No renegotiation, as in Apache.
+      secureOptions: constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION,
     }
   }
 
@@ -84,38 +93,46 @@ export class TlsContext {
   /**
    * TLS-20: verifies the peer's certificate and host name. Returns the reason to close the connection, or undefined.
    * @param host the name by which this server has connected to the peer; undefined for an inbound connection
-   * @param others further names that the certificate may have, if they resolve to the peer's address
+   * @param ensemble if the peer claims to be a server
    */
-  async refusalOf(
-    socket: TLSSocket,
-    host?: string,
-    others: readonly string[] = [],
-    { resolve, reverse } = systemNames,
-  ): Promise<string | undefined> {
+  async refusalOf(socket: TLSSocket, host?: string, ensemble?: KnownEnsemble): Promise<string | undefined> {
     const { hostnameVerification, clientHostnameVerification, allowReverseDnsLookup } = this.settings
     const isInbound = host === undefined
-    const { certificate, refusal } = this.validate(socket, isInbound)
+    const { certificates = [], refusal } = this.validate(socket, isInbound)
+    const [certificate] = certificates
     if (refusal !== undefined || certificate === undefined) return refusal
-    if (!hostnameVerification || (isInbound && !clientHostnameVerification)) return undefined
-    const from = { address: socket.remoteAddress ?? '', name: host, others }
-    return misnamed(certificate, from, allowReverseDnsLookup ? reverse : undefined, resolve) // TLS-21
+    const { hosts = [], names = systemNames } = ensemble ?? {}
+    const reverse = allowReverseDnsLookup ? names.reverse : undefined
+    if (hostnameVerification && (!isInbound || clientHostnameVerification)) {
+      const from = { address: socket.remoteAddress ?? '', name: host, others: hosts }
+      const wrongName = await misnamed(certificate, from, reverse, names.resolve) // TLS-21
+      if (wrongName !== undefined) return wrongName
+    }
+    // TLS-66
+    const listed = isInbound ? hosts : [host, ...hosts]
+    if (ensemble === undefined || (await namesAnyHost(certificate, listed, reverse, names.resolve)))
+      return undefined
+    const why = await ensemble.suspect(certificates, this.material[isInbound ? 'server' : 'client'].trust)
+    return (
+      why &&
+      `its certificate is for ${formatNames(certificate)}, which is no host in the list of members, and ${why}; if it is a server, list its host first, or give clients an authority of their own in ssl.trustStore`
+    )
   }
 
   /** Verifies only the certificate, so it needs no DNS. With `clientAuth=want`, an inbound peer may omit its certificate. */
   validate(
     socket: TLSSocket,
     isInbound = true,
-  ): { readonly certificate?: X509Certificate; readonly refusal?: string | undefined } {
+  ): { readonly certificates?: readonly X509Certificate[]; readonly refusal?: string | undefined } {
     const { clientAuth } = this.settings
     if (isInbound && clientAuth === 'none') return {}
     const certificates = readPeerChain(socket)
-    const [certificate] = certificates
-    if (certificate === undefined)
+    if (certificates.length === 0)
       return isInbound && clientAuth === 'want' ? {} : { refusal: 'it shows no certificate' }
     const use = isInbound ? 'client' : 'server'
     const { trust } = this.material[isInbound ? 'server' : 'client']
     const problem = trust.refusalOf({ certificates, use, isVerified: socket.authorized })
-    return { certificate, refusal: problem && `its certificate is not accepted: ${problem}` }
+    return { certificates, refusal: problem && `its certificate is not accepted: ${problem}` }
   }
 }
 

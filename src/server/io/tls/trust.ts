@@ -34,6 +34,17 @@ export class Trust {
     }
   }
 
+  /**
+   * The trust in other anchors, and in those of this one that they have signed: a peer may leave these out of its chain.
+   * It ignores revocations, because a revoked client is still no server.
+   */
+  forAnchors(others: readonly X509Certificate[]): Trust {
+    const anchors = [...others]
+    for (const issuer of anchors)
+      anchors.push(...this.anchors.filter((each) => !anchors.includes(each) && isSignedBy(each, issuer)))
+    return new Trust(anchors)
+  }
+
   private problemOf(presentedChain: PresentedChain): string | undefined {
     const [own, ...rest] = presentedChain.certificates.slice(0, maxChainLength)
     if (own === undefined) return 'there is none'

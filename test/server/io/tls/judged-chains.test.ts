@@ -34,6 +34,7 @@ async function side(keyStore: string, trustStore: string): Promise<PeerTls> {
     acceptsPlain: false,
     reloads: false,
     hosts: () => [],
+    suspect: async () => undefined,
     timeout,
     logger: silent,
   })

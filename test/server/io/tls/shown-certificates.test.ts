@@ -36,7 +36,13 @@ const ports: Readonly<Record<string, (t: ExecutionContext, keyStore: string) => 
   },
   async 'other servers'(t, keyStore) {
     const context = await contextOf(keyStore)
-    const rules = { isEncrypted: true, acceptsPlain: false, reloads: false, hosts: () => [] }
+    const rules = {
+      isEncrypted: true,
+      acceptsPlain: false,
+      reloads: false,
+      hosts: () => [],
+      suspect: async () => undefined,
+    }
     const security = new PeerTls({ context, ...rules, timeout, logger: silent })
     return listenFor(
       t,
