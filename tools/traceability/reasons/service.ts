@@ -48,7 +48,7 @@ export const ofService: readonly Reason[] = [
     because: followsFromOthers,
   },
   {
-    rules: ['TLS-23', 'TLS-24', 'TLS-25', 'TLS-26', 'TLS-27'],
+    rules: ['TLS-23', 'TLS-24', 'TLS-25', 'TLS-26', 'TLS-27', 'TLS-66'],
     forms: ['machine'],
     because: "it concerns the content of certificates, and the spec's machine knows only the verdict on them",
   },
