@@ -89,6 +89,7 @@ export class DataDirectory {
       snapSizeLimitInKb,
       snapRetainCount,
       onSaved: (ms) => options.metrics.snapshots.add(ms),
+      onFailed: () => void options.metrics.failedSnapshots.value++,
     })
   }
 

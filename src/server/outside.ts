@@ -10,6 +10,7 @@ import type { Disk } from './storage/disk.js'
 import type { Hash } from './requests/authenticate.js'
 import type { ConnectionNumber, Transport } from './effects.js'
 import type { Scale } from './limits.js'
+import type { TlsMetrics } from './metrics/tls-metrics.js'
 
 export interface TlsProtection {
   /** What the client's certificate proves. */
@@ -76,6 +77,8 @@ export interface Outside {
   readonly disk: Disk
   readonly clock: Clock
   readonly listener: Listener
+  /** What the listener counts, if it speaks TLS. */
+  readonly tlsMetrics?: TlsMetrics
   /** From 0 to 1, 1 excluded. */
   readonly random: () => number
   /** For the hashes of paths, so that clients can't choose paths that collide. */

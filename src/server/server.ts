@@ -42,6 +42,7 @@ export interface RunningServer extends ClientPorts {
   readonly core: ServerCore
   readonly config: ServerConfig
   readonly backup: Backup
+  readonly metrics: ServerMetrics
   /** Stops cleanly: ignores new requests, finishes earlier ones, and closes the connections. */
   stop(): Promise<void>
   /** Drops everything at once, as a crash would. */
@@ -76,7 +77,7 @@ export class Server implements RunningServer, LifeContext {
   private replication!: LocalReplication
   /** Resumes the restoration of a backup once all earlier writes are applied. */
   private onIdle: (() => void) | undefined
-  private readonly metrics = new ServerMetrics()
+  readonly metrics: ServerMetrics
   private readonly logger: Logger
   private readonly tracer: Tracer | undefined
   private readonly directory: DataDirectory
@@ -92,6 +93,7 @@ export class Server implements RunningServer, LifeContext {
     private readonly options: ServerOptions,
   ) {
     this.config = options.config
+    this.metrics = new ServerMetrics(outside.tlsMetrics)
     this.logger = options.logger
     this.tracer = options.tracer
     this.ending = new ServerEnd(this.logger)

@@ -5,7 +5,7 @@ import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
-import { absentCounters, absentSummaries } from '../../src/server/metrics/absent-metrics.js'
+import { absentMetrics } from './absent-metrics.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
@@ -22,7 +22,6 @@ const figures = [
   'synced_non_voting_followers',
   'pending_syncs',
 ]
-const absent = [...absentCounters, ...absentSummaries]
 /** The section on the metrics that only zoospec has. */
 const waits = /## Waits.+?\n#+ /s.exec(readFileSync('docs/running.md', 'utf8'))![0]
 
@@ -100,7 +99,7 @@ else
         'no name that Apache does not have, unless the docs say so',
       )
       t.deepEqual(
-        without(apache.metrics, our.metrics).filter((metric) => !absent.includes(metric)),
+        without(apache.metrics, our.metrics).filter((metric) => !absentMetrics.includes(metric)),
         [],
         'each name that Apache has, or a reason',
       )

@@ -9,6 +9,7 @@ import { freePort, freePorts } from '../../src/base/io/free-ports.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
+import { absentMetrics } from './absent-metrics.js'
 import { alertExpressions, dashboardNames } from './prometheus-names.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -88,7 +89,9 @@ else
       await client.request({ op: 'getData', path: '/app', watch: false })
       const missing = async () => {
         const names = new Set(await prometheus.names().catch(() => []))
-        return dashboardNames.filter((each) => !names.has(each))
+        return dashboardNames.filter(
+          (each) => names.has(each) === absentMetrics.includes(each.replace(/_sum$/, '')),
+        )
       }
       const silent = async () => {
         const counts = await Promise.all(

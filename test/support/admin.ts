@@ -24,7 +24,7 @@ interface HttpOptions {
 /** Closed with the test. @returns its port */
 export async function adminFor(
   t: ExecutionContext,
-  server: Pick<RunningServer, 'core' | 'config' | 'backup'>,
+  server: Pick<RunningServer, 'core' | 'config' | 'backup' | 'metrics'>,
   text: string | null = null,
   logger: Logger = silent,
 ): Promise<number> {

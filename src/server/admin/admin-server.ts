@@ -27,7 +27,7 @@ export class AdminServer {
 
   constructor(private readonly options: AdminOptions) {
     const { server, elapsed, logger } = options
-    const all = [...serverCommands, ...ensembleCommands, ...backupCommands(server.config, elapsed, logger)]
+    const all = [...serverCommands, ...ensembleCommands, ...backupCommands(server, elapsed, logger)]
     for (const command of all) for (const name of command.names) this.commands.set(name, command)
     this.primary = all.map(({ names }) => names[0]).toSorted()
   }

@@ -3,6 +3,7 @@ import type { Backup } from '../backup/backup.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ServerCore } from '../core.js'
 import type { MemberStatus } from '../ensemble/member-status.js'
+import type { AdminMetrics } from '../metrics/admin-metrics.js'
 
 export interface AdministeredServer {
   readonly version: string
@@ -12,6 +13,7 @@ export interface AdministeredServer {
   /** Undefined for a standalone server. */
   readonly member: MemberStatus | undefined
   readonly backup: Backup
+  readonly metrics: AdminMetrics
   /** The text of `zoo.cfg`; null without one. */
   readonly configurationText: string | null
   /** The process and its machine, as `envi` shows them. */

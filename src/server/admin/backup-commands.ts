@@ -1,9 +1,10 @@
 /** The commands `snapshot` and `restore` of Apache 3.9. */
 import type { Logger } from '../../base/platform/logger.js'
 import { BackupError } from '../backup/backup.js'
-import type { ServerConfig } from '../config/config.js'
+import type { Counter } from '../metrics/metric-group.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { AdminResponse } from './admin-message.js'
+import type { AdministeredServer } from './administered.js'
 import { Unauthorized } from './authorize.js'
 import { type GuardedCommand, result } from './command.js'
 
@@ -12,12 +13,12 @@ const statuses = { busy: 409, invalid: 400, unavailable: 503, unknown: 504 } as 
 
 /** @param elapsed milliseconds of a monotonic clock */
 export function backupCommands(
-  config: ServerConfig,
+  { config, metrics }: Pick<AdministeredServer, 'config' | 'metrics'>,
   elapsed: () => number,
   logger: Logger,
 ): readonly GuardedCommand[] {
-  const snapshots = new RateLimit(config.adminRateIntervalMs)
-  const restorations = new RateLimit(config.adminRateIntervalMs)
+  const snapshots = new RateLimit(config.adminRateIntervalMs, metrics.limitedSnapshots)
+  const restorations = new RateLimit(config.adminRateIntervalMs, metrics.limitedRestores)
 
   /** Runs a command, or tells why it can't. */
   async function attempt(
@@ -70,7 +71,12 @@ export function backupCommands(
       changes: true,
       run: ({ backup }, _, body, authorizeAgain) =>
         attempt('restore', config.adminRestoreEnabled, restorations, async () => {
-          const { zxid } = await backup.restore(body, authorizeAgain)
+          const began = elapsed()
+          const { zxid } = await backup.restore(body, authorizeAgain).catch((error: unknown) => {
+            metrics.failedRestores.value++
+            throw error
+          })
+          metrics.restores.add(elapsed() - began)
           return result('restore', { last_zxid: zxid })
         }),
     },
@@ -82,11 +88,17 @@ class RateLimit {
   private last = -Infinity
 
   /** @param interval milliseconds */
-  constructor(private readonly interval: number) {}
+  constructor(
+    private readonly interval: number,
+    private readonly refusals: Counter,
+  ) {}
 
   /** @param now milliseconds of a monotonic clock @returns whether this is the interval's first command */
   allows(now: number): boolean {
-    if (now - this.last < this.interval) return false
+    if (now - this.last < this.interval) {
+      this.refusals.value++
+      return false
+    }
     this.last = now
     return true
   }

@@ -50,13 +50,14 @@ export class EnsembleServer implements MemberContext {
   readonly backup: Backup
   private readonly memberBackup: MemberBackup
   private readonly ending: ServerEnd
-  readonly metrics = new ServerMetrics()
+  readonly metrics: ServerMetrics
 
   constructor(
     private readonly outside: EnsembleOutside,
     private readonly options: EnsembleOptions,
   ) {
     const { config, logger } = options
+    this.metrics = new ServerMetrics(outside.tlsMetrics)
     const availability = new Availability(this.metrics.quorum, () => outside.clock.elapsed())
     this.data = new MemberData({
       outside,

@@ -5,6 +5,7 @@ import { type Logger, silent } from '../../base/platform/logger.js'
 import { defaultConfig, type ServerConfig } from '../config/config.js'
 import { deriveLimits } from '../limits.js'
 import type { Outside } from '../outside.js'
+import { TlsMetrics } from '../metrics/tls-metrics.js'
 import { reportOpenAccess } from '../report-open-access.js'
 import { type RunningServer, Server } from '../server.js'
 import type { Tracer } from '../trace/trace-event.js'
@@ -62,6 +63,7 @@ function configOf({ config, port, host, dataDir, ...rest }: StartOptions): Serve
 
 /** The environment of a server in this process. */
 export function outsideOf(config: ServerConfig, logger: Logger = silent, now?: () => number): Outside {
+  const tlsMetrics = new TlsMetrics()
   return {
     disk: new FileDisk(),
     clock: new SystemClock(now),
@@ -69,9 +71,10 @@ export function outsideOf(config: ServerConfig, logger: Logger = silent, now?: (
       keepAlive: config.tcpKeepAlive,
       limits: deriveLimits(config),
       logger,
-      secure: (accept) => SecureClients.load(config, logger, accept),
+      secure: (accept) => SecureClients.load(config, logger, tlsMetrics, accept),
       unifies: config.clientPortUnification,
     }),
+    tlsMetrics,
     random: Math.random,
     pathSeed: (Math.random() * 2 ** 32) | 0,
     secret: randomBytes(32).toString('hex'),

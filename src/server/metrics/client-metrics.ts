@@ -24,6 +24,11 @@ export class ClientMetrics extends MetricGroup {
     'sessionless_connections_expired',
     'Connections closed because no handshake arrived in time',
   )
+  readonly ensembleChecks = {
+    passed: this.counter('ensemble_auth_success', 'Clients that named this ensemble'),
+    failed: this.counter('ensemble_auth_fail', 'Clients that named another ensemble'),
+    skipped: this.counter('ensemble_auth_skip', 'Checks of the ensemble without a name on one side'),
+  }
   readonly throttled = this.counter('throttled_ops', 'Requests that failed because they had waited too long')
   readonly throttleWaits = this.counter(
     'request_throttle_wait_count',

@@ -9,6 +9,7 @@ export class DiskMetrics extends MetricGroup {
   readonly batches = this.summary('sync_processor_batch_size', 'Transactions that shared a sync')
   readonly logged = this.counter('sync_processor_request_queued', 'Transactions appended to the log')
   readonly snapshots = this.summary('snapshottime', 'Time to write a snapshot')
+  readonly failedSnapshots = this.counter('snapshot_error_count', 'Snapshots that could not be written')
   readonly starts = this.summary('dbinittime', 'Time to load the data: snapshot and log')
   readonly snapshotLoads = this.summary('startup_snap_load_time', 'Time to load the snapshot')
   readonly replays = this.summary('startup_txns_load_time', 'Time to replay the log')

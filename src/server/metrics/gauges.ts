@@ -38,7 +38,6 @@ export function requestGauges({ connections, context }: ServerCore): readonly Fa
       'Probability that a session is refused (connection_throttle_freeze_time)',
       true,
     ),
-    gauge('outstanding_tls_handshake', 0, 'TLS handshakes in progress'),
     gauge(
       'non_mtls_remote_conn_count',
       anonymous.length - local,

@@ -40,7 +40,6 @@ export class QuorumMetrics extends MetricGroup {
   readonly writeWaits = {
     commit: this.counter('write_wait_commit_ms', 'Time that writes waited for the commit of earlier ones'),
     log: this.counter('write_wait_log_ms', "Time that writes waited for this server's log"),
-    snapshot: this.counter('write_wait_snapshot_ms', 'Always 0: writes never wait for a snapshot'),
     learner: this.counter('write_wait_learner_ms', 'Time that writes waited for a learner'),
     batch: this.counter('write_wait_batch_ms', 'Time that writes waited for group commit'),
   }

@@ -2,11 +2,13 @@
  * What a server measures from its start to its end, through all of its roles. Each part of the server gets its own group, and
  * readers get them all.
  */
+import { AdminMetrics } from './admin-metrics.js'
 import { ClientMetrics } from './client-metrics.js'
 import { DiskMetrics } from './disk-metrics.js'
 import type { Family } from './family.js'
 import { QuorumMetrics } from './quorum-metrics.js'
 import { MetricGroup } from './metric-group.js'
+import { TlsMetrics } from './tls-metrics.js'
 
 /** The event loop, on which all requests run. */
 class EventLoopMetrics extends MetricGroup {
@@ -18,7 +20,12 @@ export class ServerMetrics {
   readonly disk = new DiskMetrics()
   readonly quorum = new QuorumMetrics()
   readonly eventLoop = new EventLoopMetrics()
-  private readonly groups = [this.clients, this.disk, this.quorum, this.eventLoop]
+  readonly admin = new AdminMetrics()
+  private readonly groups: readonly MetricGroup[]
+
+  constructor(tls = new TlsMetrics()) {
+    this.groups = [this.clients, this.disk, this.quorum, this.eventLoop, this.admin, tls]
+  }
 
   families(): readonly Family[] {
     return this.groups.flatMap((group) => group.families())

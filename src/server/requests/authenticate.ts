@@ -29,10 +29,8 @@ export function authenticator(
       const own = known.filter((identity) => identity.scheme === scheme)
       return own.length === 0 ? undefined : own
     }
-    if (scheme === 'ensemble' && hasEnsembleScheme) {
-      const name = Buffer.from(auth ?? []).toString('utf8')
-      return name === '' || ensembleNames.length === 0 || ensembleNames.includes(name) ? [] : undefined // ACL-34
-    }
+    if (scheme === 'ensemble' && hasEnsembleScheme)
+      return checkEnsembleName(auth, ensembleNames) === 'failed' ? undefined : []
     if (scheme !== 'digest' || lacksDigest || auth === null) return undefined // ACL-30, ACL-33
     const text = Buffer.from(auth).toString('utf8')
     const user = text.split(':', 1)[0]!
@@ -41,4 +39,14 @@ export function authenticator(
     // ACL-31
     return id === superDigest ? [{ scheme: 'super', id: '' }, ...proved] : proved
   }
+}
+
+/** ACL-34: compares the ensemble that a client expects with the names of this one. */
+export function checkEnsembleName(
+  auth: Uint8Array | null,
+  names: readonly string[],
+): 'passed' | 'failed' | 'skipped' {
+  const name = Buffer.from(auth ?? []).toString('utf8')
+  if (name === '' || names.length === 0) return 'skipped'
+  return names.includes(name) ? 'passed' : 'failed'
 }

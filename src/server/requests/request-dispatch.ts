@@ -24,6 +24,7 @@ import { entryOverhead } from '../limits.js'
 import { isHot } from '../pipeline/hot-reads.js'
 import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
+import { checkEnsembleName } from './authenticate.js'
 import { malformedOutcome, type MalformedOutcome } from './outcome.js'
 import type { Replies } from './replies.js'
 import { behaviourOf } from '../config/config.js'
@@ -267,8 +268,12 @@ export class RequestDispatch {
     if (request.op !== 'auth') return
     const { scheme, auth } = request
     const proved = this.parts.state.authenticate(scheme, auth, connection.credentials.current)
-    if (proved === undefined && scheme === 'ensemble' && this.context.config.hasEnsembleScheme)
-      return this.rejectOtherEnsemble(connection)
+    const { config, metrics } = this.context
+    if (scheme === 'ensemble' && config.hasEnsembleScheme) {
+      const outcome = checkEnsembleName(auth, config.ensembleNames)
+      metrics.ensembleChecks[outcome].value++
+      if (outcome === 'failed') return this.rejectOtherEnsemble(connection)
+    }
     const reply: Reply =
       proved === undefined
         ? { xid, zxid: 0n, err: ErrorCode.AuthFailed }

@@ -25,6 +25,8 @@ interface HousekeepingOptions extends SnapshotPlace {
   readonly snapRetainCount: number
   /** A snapshot took so many milliseconds. */
   readonly onSaved: (ms: number) => void
+  /** A snapshot could not be written. */
+  readonly onFailed: () => void
 }
 
 interface SnapshotSource {
@@ -109,7 +111,12 @@ export class Housekeeping {
 
   private async save(): Promise<string | undefined> {
     const sessions = this.state === 'active' ? this.source?.sessions() : undefined
-    return sessions && saveSnapshot(this.options, this.source!.tree, sessions, this.saving)
+    try {
+      return sessions && (await saveSnapshot(this.options, this.source!.tree, sessions, this.saving))
+    } catch (error) {
+      this.options.onFailed()
+      throw error
+    }
   }
 
   private async savePeriodic(): Promise<void> {

@@ -76,7 +76,12 @@ for (const command of ['snapshot', 'restore'] as const)
       snapshot: () => late().then(() => server.backup.snapshot()),
       restore: (...args) => late().then(() => server.backup.restore(...args)),
     }
-    const port = await adminFor(t, { core: server.core, config: server.config, backup })
+    const port = await adminFor(t, {
+      core: server.core,
+      config: server.config,
+      metrics: server.metrics,
+      backup,
+    })
     const upload = command === 'restore' ? { method: 'POST', body } : {}
     t.is(
       (await ask(port, `/commands/${command}`, { headers: { authorization: 'ip' }, ...upload })).status,

@@ -117,8 +117,8 @@ test('snapshot and restore demand a client with all permissions on the root', as
 })
 
 test('/ready answers 200 only while the server can commit', async (t) => {
-  const { core, config, backup } = (await serveFor(t)).server
-  const server = { core, config, backup }
+  const { core, config, backup, metrics } = (await serveFor(t)).server
+  const server = { core, config, backup, metrics }
   const { inspection } = core.context.parts
   const port = await adminFor(t, server)
   t.like(await ask(port, '/ready'), { status: 200, text: 'standalone\n' })

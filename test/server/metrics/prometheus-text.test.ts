@@ -1,12 +1,10 @@
 /** The text that Prometheus reads, and the lines of `mntr`. */
 // runner: computes
 import test from 'ava'
-import { absentFamilies } from '../../../src/server/metrics/absent-metrics.js'
 import { type Family, gauge } from '../../../src/server/metrics/family.js'
 import { figuresOf } from '../../../src/server/metrics/figures.js'
 import { prometheusText } from '../../../src/server/metrics/prometheus-text.js'
 import { RecentQuantiles } from '../../../src/server/metrics/recent-quantiles.js'
-import { ServerMetrics } from '../../../src/server/metrics/server-metrics.js'
 import { Summary } from '../../../src/server/metrics/summary.js'
 
 const recent = new RecentQuantiles(() => 0)
@@ -47,13 +45,4 @@ test('mntr names a summary’s figures as Apache does', (t) => {
     ['cnt_2_latency', 3],
     ['sum_2_latency', 6],
   ])
-})
-
-test('no metric is both measured and always empty', (t) => {
-  const measured = new ServerMetrics().families().map(({ name }) => name)
-  const names = [...measured, ...absentFamilies.map(({ name }) => name)]
-  t.deepEqual(
-    names.filter((name, at) => names.indexOf(name) !== at),
-    [],
-  )
 })

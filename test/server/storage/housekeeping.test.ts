@@ -48,6 +48,7 @@ function hangingAt(number: number) {
     random: () => 0,
     logger: silent,
     onSaved() {},
+    onFailed() {},
   })
   const tree = treeOf(zxids)
   jobs.follow({ tree, sessions: () => [] })

@@ -5,6 +5,7 @@ import { requestNames } from '../../../src/core/wire/requests.js'
 import { backupCommands } from '../../../src/server/admin/backup-commands.js'
 import { ensembleCommands } from '../../../src/server/admin/ensemble-commands.js'
 import { serverCommands } from '../../../src/server/admin/server-commands.js'
+import { AdminMetrics } from '../../../src/server/metrics/admin-metrics.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { words } from '../../../src/server/four-letter/commands.js'
 import { sizes } from '../../../tools/bench/growth/bench-growth.js'
@@ -14,7 +15,7 @@ test('WIRE-85: every request, four-letter word and admin command has a row', (t)
   const commands = [
     ...serverCommands,
     ...ensembleCommands,
-    ...backupCommands(defaultConfig(), () => 0, silent),
+    ...backupCommands({ config: defaultConfig(), metrics: new AdminMetrics() }, () => 0, silent),
   ]
   const wanted = [
     ...[...requestNames.values(), 'createSession'].map((name) => `request ${name}`),

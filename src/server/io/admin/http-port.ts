@@ -24,6 +24,8 @@ export interface HttpOptions {
   /** With it HTTPS is accepted, and HTTP too if `isUnified`. */
   readonly tls: TlsContext | undefined
   readonly isUnified: boolean
+  /** Called for each connection in plain text to a port that accepts both. */
+  readonly onPlain?: () => void
   /** Called for clients that can't be served: who it is, and why. */
   readonly refused?: (client: ClientLogFields, reason: string) => void
 }
@@ -56,7 +58,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
   const sockets = new Set<Socket>()
   const port =
     https !== undefined && http !== undefined
-      ? createTcp((socket) => void sort(socket, https, http))
+      ? createTcp((socket) => void sort(socket, https, http, options))
       : servers[0]!
   port.maxConnections = maxConnections
   port.on('connection', (socket: Socket) => {
@@ -86,9 +88,15 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
 }
 
 /** Hands a connection to the server for its protocol. */
-async function sort(socket: Socket, https: HttpsServer, http: HttpServer): Promise<void> {
+async function sort(
+  socket: Socket,
+  https: HttpsServer,
+  http: HttpServer,
+  { onPlain }: HttpOptions,
+): Promise<void> {
   const kind = await firstByte(socket, headersTimeout)
   if (kind === undefined) return void socket.destroy()
+  if (kind === 'plain') onPlain?.()
   const server = kind === 'tls' ? https : http
   server.emit('connection', socket)
   socket.resume()

@@ -60,6 +60,7 @@ export async function openAdmin(
       idleTimeout: config.adminIdleTimeoutMs,
       tls,
       isUnified: !isSecure,
+      onPlain: () => void started.then(({ metrics }) => metrics.admin.plainConnections.value++),
       refused,
     },
     oneAtATime(listener, onExcess),

@@ -6,6 +6,7 @@ import type { ServerConfig } from '../../config/config.js'
 import { publicProperties } from '../../config/secrets.js'
 import type { ServerCore } from '../../core.js'
 import type { MemberStatus } from '../../ensemble/member-status.js'
+import type { ServerMetrics } from '../../metrics/server-metrics.js'
 import { processInfo } from '../process-info.js'
 
 /** A standalone server, or a member of an ensemble. */
@@ -15,6 +16,7 @@ export interface OwnServer {
   /** Undefined for a standalone server. */
   readonly status?: MemberStatus
   readonly backup: Backup
+  readonly metrics: ServerMetrics
 }
 
 /** @param configurationText the text of `zoo.cfg`; null without one */
@@ -36,6 +38,7 @@ export function administered(
     get backup() {
       return server.backup
     },
+    metrics: server.metrics.admin,
     environment: () => processInfo.environment(),
     properties: () => [...processInfo.environment(), ...settings(configurationText ?? '')],
   }

@@ -1,7 +1,6 @@
 /** Starts a server together with its endpoint for Prometheus, which ends with it. */
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
-import { absentFamilies } from '../../metrics/absent-metrics.js'
 import type { Family } from '../../metrics/family.js'
 import { openMetricsEndpoint } from './endpoint.js'
 import { ProcessMetrics } from './process-metrics.js'
@@ -23,7 +22,7 @@ export async function startMeasured(
 ): Promise<void> {
   if (!config.prometheus) return server.start()
   const own = config.exportProcessInfo ? new ProcessMetrics() : undefined
-  const read = () => [...server.metricFamilies(), ...(own?.families() ?? []), ...absentFamilies]
+  const read = () => [...server.metricFamilies(), ...(own?.families() ?? [])]
   const endpoint = await openMetricsEndpoint(config, logger, read)
   const close = () => {
     endpoint.close()

@@ -6,6 +6,8 @@ import { foreignProtocol, isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
 import { setTimeout } from '../../../base/io/real-time.js'
 import { reasonOf } from '../../../base/platform/connect-first.js'
+import type { Counter } from '../../metrics/metric-group.js'
+import type { TlsMetrics } from '../../metrics/tls-metrics.js'
 import { firstBytes } from './first-byte.js'
 import type { TlsContext } from './tls-context.js'
 
@@ -17,6 +19,7 @@ export interface ClientLogFields {
 
 interface HandshakesOptions {
   readonly context: TlsContext
+  readonly metrics: TlsMetrics
   /** How many may be in progress; 0 or less: any number. */
   readonly limit?: number
   /** Whether a client must show a certificate. */
@@ -43,7 +46,8 @@ export class Handshakes {
   private readonly pending = new Map<string, PendingHandshake>()
 
   constructor(private readonly options: HandshakesOptions) {
-    const { context, isRequired } = options
+    const { context, isRequired, metrics } = options
+    metrics.countPending = () => this.pending.size
     // OpenSSL then sends an alert to clients without a certificate.
     this.server = createServer({ ...context.serverOptions(), rejectUnauthorized: isRequired })
       .on('secureConnection', (socket) => void this.check(socket))
@@ -54,21 +58,21 @@ export class Handshakes {
 
   /** @param socket has received nothing, or has the received bytes in its buffer */
   async start(socket: Socket): Promise<void> {
-    const { limit = 0, timeout, refused } = this.options
+    const { limit = 0, timeout, metrics } = this.options
     const { remoteAddress = '', remotePort = 0 } = socket
     const peer = remoteAddress.includes(':')
       ? `[${remoteAddress}]:${remotePort}`
       : `${remoteAddress}:${remotePort}`
-    const refuse = (reason: string): void => {
-      refused({ peer }, reason)
+    const refuse = (reason: string, counter?: Counter): void => {
+      this.report({ peer }, reason, counter)
       socket.destroy()
     }
     if (limit > 0 && this.pending.size >= limit)
-      return refuse(`${limit} TLS handshakes are in progress already`) // TLS-41
+      return refuse(`${limit} TLS handshakes are in progress already`, metrics.exceeded) // TLS-41
     const addresses = addressesOf(socket)
     let hasBegun = false
     const closed = (): void => {
-      if (this.pending.delete(addresses) && hasBegun) refused({ peer }, handshakeFault(hungUp))
+      if (this.pending.delete(addresses) && hasBegun) this.report({ peer }, handshakeFault(hungUp))
     }
     this.pending.set(addresses, { socket, peer, closed })
     socket.once('close', closed).on('error', () => {}) // 'close' follows
@@ -97,7 +101,7 @@ export class Handshakes {
     if (refusal === undefined) return this.options.accepted(socket, certificate)
     // TLS-22
     const subject = certificate && { subject: subjectName(certificate.raw) }
-    this.options.refused({ peer: pending.peer, ...subject }, refusal)
+    this.report({ peer: pending.peer, ...subject }, refusal)
     // The end of TLS tells the client that the connection wasn't lost. A reset could overtake it.
     socket.end().resume()
     setTimeout(() => socket.destroy(), lingerMs).unref()
@@ -106,8 +110,13 @@ export class Handshakes {
   /** OpenSSL has sent an alert, if the client speaks TLS. */
   private fail(socket: TLSSocket, error: Error): void {
     const pending = this.take(socket)
-    if (pending !== undefined) this.options.refused({ peer: pending.peer }, handshakeFault(error))
+    if (pending !== undefined) this.report({ peer: pending.peer }, handshakeFault(error))
     socket.destroy()
+  }
+
+  private report(client: ClientLogFields, reason: string, counter = this.options.metrics.failed): void {
+    counter.value++
+    this.options.refused(client, reason)
   }
 
   /** The handshake is over. @returns undefined if the connection is closed already */

@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
+import type { TlsMetrics } from '../../metrics/tls-metrics.js'
 import type { TlsProtection } from '../../outside.js'
 import { kindOf, RepeatLimit } from '../../repeat-limit.js'
 import { certifiedIdentities } from '../../../base/tls/certified-identities.js'
@@ -22,12 +23,14 @@ export class SecureClients {
     context: TlsContext,
     private readonly config: ServerConfig,
     logger: Logger,
+    metrics: TlsMetrics,
     accept: (socket: Socket, protection: TlsProtection) => void,
   ) {
     const { outstandingHandshakeLimit: limit, x509SuperUser, clientCertReload, tls } = config
     this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
     this.handshakes = new Handshakes({
       context,
+      metrics,
       limit,
       isRequired: tls.clientAuth === 'need',
       timeout: tls.handshakeTimeoutMs,
@@ -46,9 +49,10 @@ export class SecureClients {
   static async load(
     config: ServerConfig,
     logger: Logger,
+    metrics: TlsMetrics,
     accept: (socket: Socket, protection: TlsProtection) => void,
   ): Promise<SecureClients> {
-    return new SecureClients(await TlsContext.load(config.tls, logger), config, logger, accept)
+    return new SecureClients(await TlsContext.load(config.tls, logger), config, logger, metrics, accept)
   }
 
   /** A connection on the port for TLS (TLS-10). */
