@@ -1,7 +1,8 @@
 /** Follows each kind of hint that `zoospec check` prints about a variant, and tests which models it runs by default. */
 // runner: computes, alone
 import test, { type ExecutionContext } from 'ava'
-import { type Engine, engine } from '../../src/check/io/engine.js'
+import { engine } from '../../src/check/io/engine.js'
+import type { Engine } from '../../src/check/run/context.js'
 import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import type { ModelRequest } from '../../src/check/model/counterexample.js'

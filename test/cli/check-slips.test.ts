@@ -1,7 +1,8 @@
 /** `zoospec check` names an author's slips, and the cause of `not exercised`. */
 // runner: computes, alone, large
 import test, { type ExecutionContext } from 'ava'
-import { type Engine, engine } from '../../src/check/io/engine.js'
+import { engine } from '../../src/check/io/engine.js'
+import type { Engine } from '../../src/check/run/context.js'
 import { exploreSpace } from '../../src/check/io/explore-space.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { checkWith } from '../../src/cli/check/check-command.js'

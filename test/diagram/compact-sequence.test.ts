@@ -13,7 +13,7 @@ import { textWidth } from '../../src/diagram/text-width.js'
 import { Random } from '../../src/base/random/random.js'
 import { engine } from '../../src/check/io/engine.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
-import { retrace } from '../../src/check/io/retrace.js'
+import { retrace } from '../../src/check/run/retrace.js'
 import { noPaint } from '../../src/base/text/colors.js'
 
 /** Walks in which five servers find a leader message by message: nothing sends more at a time. */

@@ -45,7 +45,7 @@ const sections = [
   'A session is renewed',
   'A session expires',
   'Watches are set again',
-  'A verdict of `check`',
+  'The stages of a check',
 ]
 
 for (const heading of sections)

@@ -1,5 +1,6 @@
 /** A simple engine for tests of the commands: it explores the lease model breadth first, in one thread. */
-import type { EngineOptions, Engine } from '../../src/check/io/engine.js'
+import type { EngineOptions } from '../../src/check/engine/engine-options.js'
+import type { Engine } from '../../src/check/run/context.js'
 import type { Counterexample, ModelRequest } from '../../src/check/model/counterexample.js'
 import type { Model } from '../../src/check/model/model.js'
 import type { ModelOption } from '../../src/check/model/model-options.js'
@@ -36,6 +37,7 @@ export function smallEngine(requests: EngineRequests = []): Engine {
     mutated: ['lamp'],
     optionsOfFile: async () => undefined,
     checkMutant: async () => ({ killedBy: null, isExercised: true, states: 1, seconds: 1 }),
+    findBoundsOfRelatedBugs: async () => [],
     runJob: async () => undefined,
     replayable: async ({ bounds }) => new ModelWalk(model(bounds)),
     async runCheck(request, options, onProgress, signal) {

@@ -14,7 +14,7 @@ import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { sequenceOf } from '../../src/diagram/sequence/sequence.js'
 import { readCounterexampleFile, requestFrom } from '../../src/check/io/counterexample-files.js'
 import { engine } from '../../src/check/io/engine.js'
-import { retrace } from '../../src/check/io/retrace.js'
+import { retrace } from '../../src/check/run/retrace.js'
 import { bugFolder, findingFolder, root, walkFolder } from '../checkout.js'
 
 /** The same path in current words. Throws an Error if a step is no longer allowed. */

@@ -5,7 +5,32 @@ import { pathFrom, visitImports } from './imports.js'
  * One row for each command, with at most twelve modules. Their paths start in the library's directory.
  * @type {readonly { command: string, library: string, modules: readonly string[] }[]}
  */
-const commands = []
+const commands = [
+  {
+    command: 'src/cli/check',
+    library: 'src/check',
+    modules: [
+      'engine/verdict.ts',
+      'io/cluster/check-in-cluster.ts',
+      'io/engine.ts',
+      'io/host.ts',
+      'io/part-results.ts',
+      'model/model-options.ts',
+      'plan/check-options.ts',
+      'plan/check-plan.ts',
+      'print/printer.ts',
+      'run/context.ts',
+      'run/evidence.ts',
+      'run/run-plan.ts',
+    ],
+  },
+]
+
+for (const { command, modules } of commands)
+  if (modules.length > 12)
+    throw new Error(
+      `${command} lists ${modules.length} modules; move logic into its library until twelve are enough`,
+    )
 
 export const commandImports = {
   meta: {

@@ -139,3 +139,6 @@ export function statesLeft(levels: readonly number[]): number | null {
     .filter((size) => size < now)
     .reduce((sum, size) => sum + size, 0)
 }
+
+/** Placeholders for the statistics that need a set of visited states, which random walks lack. */
+export const unknownCounts = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }

@@ -18,19 +18,19 @@ const maxExpandedStates = 500_000
 
 /** The shortest path found with a violation of the same rule and name; its values may differ. */
 export function minimize(space: Space, broken: BrokenPath): BrokenPath {
-  const trial = new Trial(space, broken)
-  const shorter = dropSteps(trial, broken)
+  const tester = new PathTester(space, broken)
+  const shorter = dropSteps(tester, broken)
   if (broken.violation.kind === 'goal') return shorter
-  const path = shortest(space, shorter.start, shorter.codes, (codes) => trial.run(codes) !== null)
-  return (path === null ? null : trial.run(path)) ?? shorter
+  const path = shortest(space, shorter.start, shorter.codes, (codes) => tester.run(codes) !== null)
+  return (path === null ? null : tester.run(path)) ?? shorter
 }
 
 /** Drops chunks of steps, and halves their size whenever none can go. `dropChunks` returns the same object then. */
-function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
-  let best = trial.run(broken.codes) ?? broken
+function dropSteps(tester: PathTester, broken: BrokenPath): BrokenPath {
+  let best = tester.run(broken.codes) ?? broken
   let size = Math.ceil(best.codes.length / 2)
   while (size >= 1) {
-    const shorter = dropChunks(trial, best, size)
+    const shorter = dropChunks(tester, best, size)
     if (shorter === best && size === 1) return best
     size = shorter === best ? Math.ceil(size / 2) : Math.min(size, Math.ceil(shorter.codes.length / 2))
     best = shorter
@@ -39,12 +39,12 @@ function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
 }
 
 /** Tries to drop each group of this many steps, from the end. */
-function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
+function dropChunks(tester: PathTester, broken: BrokenPath, size: number): BrokenPath {
   let best = broken
   // The last chunk may start before 0, and is then shorter.
-  for (let from = best.codes.length - size; from > -size && !trial.isOverBudget(); from -= size) {
+  for (let from = best.codes.length - size; from > -size && !tester.isOverBudget(); from -= size) {
     const kept = best.codes.filter((_, at) => at < from || at >= from + size)
-    const shorter = kept.length < best.codes.length ? trial.run(kept) : null
+    const shorter = kept.length < best.codes.length ? tester.run(kept) : null
     if (shorter !== null) best = shorter
     // A replay also drops the steps that became impossible, so the path may now end before `from`.
     from = Math.min(from, best.codes.length)
@@ -53,7 +53,7 @@ function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath 
 }
 
 /** Replays candidate paths, and checks whether they still show the original violation. */
-class Trial {
+class PathTester {
   private readonly violationKey: string
   private expanded = 0
   /** The replay's current state. `onSuccessor` overwrites it, and reports to `step` through the fields below. */

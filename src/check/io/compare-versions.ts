@@ -1,7 +1,8 @@
 /** Model-checks two versions of the spec at the same bounds, for `zoospec diff`. It selects the models that run a changed machine. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import type { EngineOptions, Engine } from './engine.js'
+import type { EngineOptions } from '../engine/engine-options.js'
+import type { Engine } from '../run/context.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { withFinalPass, withinFinalPass } from '../model/final-pass.js'
 import { defaultsOf, type ModelOption, modelsFor } from '../model/model-options.js'

@@ -14,6 +14,7 @@ import { lineOfStep, readScenario, writeScenario } from '../files/counterexample
 import { itfOf } from '../traces/itf-trace.js'
 import type { TracedState } from '../traces/spec-trace.js'
 import { decodeText } from '../../base/text/decode-text.js'
+import { isModelFile } from '../model/model-options.js'
 
 interface SaveOptions {
   /** The target folder. Paths in the files are relative to it. */
@@ -116,14 +117,4 @@ export function locateRequest(request: ModelRequest, folders: readonly string[])
       ? path
       : (folders.map((folder) => join(folder, path)).find((found) => existsSync(resolve(found))) ?? path)
   return withPaths(request, located)
-}
-
-/** Whether a model is named by a file, rather than by its name. */
-export function isModelFile(model: string): boolean {
-  return /\.[mc]?[jt]s$/.test(model) || isProcedureFile(model)
-}
-
-/** Whether the file is an operator's procedure, in plain text. */
-export function isProcedureFile(model: string): boolean {
-  return /\.txt$/i.test(model)
 }

@@ -1,76 +1,22 @@
-/** The model checker's facade for the command line: check, walk, replay, mutate. Tests substitute another {@link Engine}. */
+/** The model checker's facade for the command line: check, walk, replay, mutate. Tests substitute another `Engine`. */
+import { type CheckResult, type Progress, unknownCounts } from '../engine/check-result.js'
+import type { EngineOptions } from '../engine/engine-options.js'
+import { usualDepth } from '../engine/walker.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import type { CheckMutant } from '../mutate/run-mutants.js'
-import type { ModelOption } from '../model/model-options.js'
-import { ModelWalk } from '../replay/model-walk.js'
-import type { CheckResult, Progress } from '../engine/check-result.js'
+import { type ModelOption, isModelFile, isProcedureFile } from '../model/model-options.js'
 import type { Space } from '../model/space.js'
-import type { Shard } from '../../base/shards/shard.js'
-import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { builtInModels } from '../models/built-in-models.js'
 import { procedures } from '../models/lists/procedure-space.js'
 import { ownRecipes } from '../models/recipes/own-recipe.js'
-import { isModelFile, isProcedureFile } from './counterexample-files.js'
-import { exploreSpace } from './explore-space.js'
+import { ModelWalk } from '../replay/model-walk.js'
+import type { Engine } from '../run/context.js'
 import { checkMutant } from './check-mutant.js'
-import { sourceOf, spaceOf } from './requested-space.js'
+import { exploreSpace } from './explore-space.js'
 import { memoryTaken } from './memory.js'
-import { walk } from './walk-space.js'
-import { usualDepth } from '../engine/walker.js'
-import { runJob } from './worker-pool.js'
+import { sourceOf, spaceOf } from './requested-space.js'
 import { importFile } from './source-file.js'
-
-export interface EngineOptions {
-  /** Seeded random walks instead of every state. */
-  readonly walk: boolean
-  /** One guided walk in their place. */
-  readonly guided?: boolean
-  readonly seed: number
-  /** Takes only a part of the walks. */
-  readonly shard?: Shard
-  /** The step counts of earlier walks, by model. Later walks prefer rare steps. */
-  readonly earlier?: Readonly<Record<string, WalkedSteps>>
-  /** Called with the steps that the walks of a model took. */
-  readonly onWalked?: (model: string, steps: WalkedSteps) => void
-  /** Worker threads. */
-  readonly workers: number
-  /** Where to keep a checkpoint. */
-  readonly checkpoint?: string | undefined
-  /** Whether to go on from the checkpoint. */
-  readonly resume: boolean
-  /** How many different violations to collect before stopping. */
-  readonly maxViolations: number
-  /** The longest path; absent: no limit. */
-  readonly depth?: number | undefined
-  /** The most distinct states, or in walks the most steps; absent: no limit. */
-  readonly states?: number | undefined
-  /** The most bytes that the process may take; absent: most of the machine's. */
-  readonly memoryLimit?: number | undefined
-}
-
-/** With several workers, the states explored before a limit would vary from run to run. */
-export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxViolations: 1 }
-
-export interface Engine {
-  readonly models: readonly ModelOption[]
-  /** The bounds of a model that is named by a file; undefined if only the file knows them. */
-  optionsOfFile(model: string): Promise<ModelOption | undefined>
-  /** Explores a model. Aborting the signal ends it with `unfinished`. Throws an {@link InputError} for an invalid request. */
-  runCheck(
-    request: ModelRequest,
-    options: EngineOptions,
-    onProgress: (progress: Progress) => void,
-    signal: AbortSignal,
-  ): Promise<CheckResult>
-  /** Takes walks, or a sweep, on one thread. */
-  readonly runJob: typeof runJob
-  /** The model of a request, to be replayed. */
-  replayable(request: ModelRequest): Promise<ModelWalk>
-  /** The machines that `mutate` uses by default. */
-  readonly mutated: readonly string[]
-  /** Checks the spec with a mutant in place, at the bounds for mutants. */
-  readonly checkMutant: CheckMutant
-}
+import { walk } from './walk-space.js'
+import { runJob } from './worker-pool.js'
 
 /** Other threads join after this many distinct states. Most runs end before they would be ready. */
 const aloneUntil = 300_000
@@ -78,6 +24,9 @@ const aloneUntil = 300_000
 const usualSteps = 2_000_000
 /** A guided walk keeps its states, so it is shorter. */
 const usualGuidedSteps = 400_000
+
+/** The bounds of the two kinds of files that zoospec turns into models. */
+export const fileModels = { procedures, ownRecipes }
 
 /** The engine of this package. */
 export const engine: Engine = {
@@ -93,6 +42,10 @@ export const engine: Engine = {
   runJob,
   async replayable(request) {
     return new ModelWalk((await spaceOf(request)).plain)
+  },
+  async findBoundsOfRelatedBugs(covered) {
+    // Loaded on demand, because it imports every known bug.
+    return (await import('../variants/related-bugs.js')).findBoundsOfRelatedBugs(covered)
   },
   mutated: ['election', 'leader', 'follower', 'server'],
   checkMutant,
@@ -171,10 +124,7 @@ async function walks(
   }
 }
 
-/** Placeholders for the statistics that need a set of visited states, which random walks lack. */
-export const unknownCounts = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }
-
-/** Implements {@link Engine.optionsOfFile}. Throws an {@link InputError} for an invalid file. */
+/** Throws an `InputError` for an invalid file. */
 async function optionsOfFile(model: string): Promise<ModelOption | undefined> {
   if (!isModelFile(model)) return undefined
   if (isProcedureFile(model)) return { ...procedures, name: model }

@@ -13,7 +13,7 @@ import { explain, type SearchData, findUnreachableGoal } from '../engine/explain
 import { type Finding, isOutOfMemory, keyOf } from '../model/findings.js'
 import type { LateWorkers } from './late-workers.js'
 import { endlessGrowth } from '../engine/endless-growth.js'
-import { isModelFile } from './counterexample-files.js'
+import { isModelFile } from '../model/model-options.js'
 import { watchThreads } from './stuck-threads.js'
 import { memoryLimitOfMachine, memoryTaken, rateMeter } from './memory.js'
 import {

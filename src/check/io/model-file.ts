@@ -10,7 +10,7 @@ import { type OwnRecipe, ownRecipeModel } from '../models/recipes/own-recipe.js'
 import type { Space } from '../model/space.js'
 import { procedureSpace } from '../models/lists/procedure-space.js'
 import { decodeText } from '../../base/text/decode-text.js'
-import { isModelFile, isProcedureFile } from './counterexample-files.js'
+import { isModelFile, isProcedureFile } from '../model/model-options.js'
 import { readSources } from './source-digest.js'
 import { importFile } from './source-file.js'
 

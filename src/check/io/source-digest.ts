@@ -8,7 +8,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Digests } from '../engine/checkpoint-format.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import { isModelFile } from './counterexample-files.js'
+import { isModelFile } from '../model/model-options.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
 const imports = /(?:\bfrom|\bimport)\s*\(?\s*['"](\.{1,2}\/[^'"]+)['"]/g

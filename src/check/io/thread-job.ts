@@ -1,24 +1,13 @@
 /** The work that a thread does without a coordinator: the walks of a probe, or a sweep. `worker-pool.ts` sends it. */
-import { type CoverageSummary, withWaived } from '../coverage/coverage.js'
+import { withWaived } from '../coverage/coverage.js'
 import { counterAt, generatedStates, type SharedCounters } from '../engine/shared-counters.js'
-import { sweep, type SweepOptions, type Swept } from '../engine/sweep.js'
-import type { ModelRequest } from '../model/counterexample.js'
+import { sweep } from '../engine/sweep.js'
 import { NetworkSpace } from '../spaces/network-space.js'
 import { thisThread } from './memory.js'
 import { spaceOf } from './requested-space.js'
 import type { ReusedSpaces } from './reused-spaces.js'
-import { type PlainWalkOptions, takeWalks, type ThreadWalks } from './walk-space.js'
-
-interface SweepJob {
-  readonly request: ModelRequest
-  readonly sweep: SweepOptions
-}
-
-export type Job = PlainWalkOptions | SweepJob
-
-export type JobResult<Of extends Job> = Of extends SweepJob
-  ? Swept & { readonly covered: CoverageSummary }
-  : ThreadWalks
+import { takeWalks } from './walk-space.js'
+import type { Job, JobResult } from '../engine/jobs.js'
 
 export async function doJob(job: Job, shared: SharedCounters, spaces: ReusedSpaces): Promise<JobResult<Job>> {
   const space = spaces.reuse(await spaceOf(job.request))

@@ -1,5 +1,4 @@
 /** The random simulation of `zoospec check --walk`: runs seeded random walks on one or more threads, and shrinks their counterexamples. */
-import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { rateMeter } from './memory.js'
 import { startThread } from './start-thread.js'
 import { keyOf } from '../model/findings.js'
@@ -20,35 +19,13 @@ import {
   total,
 } from '../engine/shared-counters.js'
 import type { Space, SpaceSource } from '../model/space.js'
-import type { Shard } from '../../base/shards/shard.js'
+import type { PlainWalkOptions, ThreadWalks, WalkFinding } from '../engine/jobs.js'
 import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
 import { GuidedWalker } from '../engine/guided-walker.js'
 import { RareSteps } from '../engine/rare-steps.js'
 import { Walker } from '../engine/walker.js'
 
-/** Defaults are in parentheses. */
-interface WalkOptions {
-  readonly request: ModelRequest
-  /** A walk depends only on the seed, its number and the model. */
-  readonly seed: number
-  /** How many walks. */
-  readonly walks: number
-  /** No further walk begins once a thread has generated so many states (no limit). */
-  readonly maxSteps?: number
-  /** The maximum length of a walk. */
-  readonly depth: number
-  /** Whether each walk continues one coverage-guided search (`guided-walker.ts`). It runs on one thread. */
-  readonly guided?: boolean
-  /** Threads (1). More than one need a `SpaceSource`. */
-  readonly workers?: number
-  /** The number of the first walk (0), to continue an earlier run or to repeat a walk. */
-  readonly first?: number
-  /** Takes only a part of the walks (all). */
-  readonly shard?: Shard | undefined
-  /** The step counts of earlier runs; walks then prefer rare steps. `{}` only turns counting on. */
-  readonly earlier?: WalkedSteps
-  /** Different violations (rule and name) after which the walks stop (1). */
-  readonly maxViolations?: number
+interface WalkOptions extends PlainWalkOptions {
   readonly signal?: AbortSignal
   /** Called once a second. */
   readonly progress?: (progress: WalkProgress) => void
@@ -73,23 +50,6 @@ interface WalkResult {
   readonly walked: WalkedSteps
 }
 
-/** One thread's results. `met` has the violations. */
-export interface ThreadWalks {
-  readonly met: readonly WalkFinding[]
-  /** Whether the thread stopped at `maxSteps`. */
-  readonly isCut?: boolean
-  readonly covered: CoverageSummary
-  readonly walked: WalkedSteps
-}
-
-/** A shrunk counterexample, and the number of the walk that found it. With the seed, that number reproduces it. */
-interface WalkFinding {
-  readonly walk: number
-  /** The walk's length before shrinking. */
-  readonly walked: number
-  readonly counterexample: Counterexample
-}
-
 /** Milliseconds after which a thread yields to the event loop, so that an abort and the progress timer are handled. */
 const timeSlice = 25
 /** The index of the shared counter in which each thread counts its walks. */
@@ -105,8 +65,6 @@ export interface WalkStart {
   readonly thread: number
   readonly shared: SharedCounters
 }
-
-export type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 
 /**
  * Runs walks until all are done, `maxViolations` are found, or the signal aborts. An exception in the model is a violation. A

@@ -13,7 +13,7 @@ import { InputError } from '../model/input-error.js'
 import type { SpaceSource } from '../model/space.js'
 import { ExplorerWorker, type PoolWorker } from '../engine/worker.js'
 import { startThread } from './start-thread.js'
-import type { Job, JobResult } from './thread-job.js'
+import type { Job, JobResult } from '../engine/jobs.js'
 
 /** What a thread of the pool begins a run with. */
 export interface PoolWorkerStart {

@@ -1,6 +1,6 @@
 /**
  * The search of one model at larger bounds: what its probes have shown so far, and the probes of each stage. `search-ranges.ts` has
- * the data, and `io/search-models.ts` takes the stages. The "next bounds" are a variant's own with one or all of them raised a little.
+ * the data, and `run/search/search-models.ts` takes the stages. The "next bounds" are a variant's own with one or all of them raised a little.
  */
 import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
@@ -58,7 +58,7 @@ export class ModelSearch {
   readonly outcomes: ProbeResult[] = []
   /** Those that have followed a lead. What they exercise doesn't reduce the effort of the last stage. */
   readonly ofLeads = new Set<ProbeResult>()
-  readonly plan: SearchRanges
+  readonly searchRanges: SearchRanges
   readonly corners: readonly Corner[]
   readonly next: readonly Bounds[]
   /** The bounds with one more feature, if a part of the change is not exercised. */
@@ -73,14 +73,14 @@ export class ModelSearch {
     readonly scope: SearchScope = {},
   ) {
     const { request, model, result } = run
-    this.plan = searchRangesOf(model)
+    this.searchRanges = searchRangesOf(model)
     // A variant's own goal may need the writes or servers that the corners leave out.
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = scope.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
     const isUntested = this.corners.length > 0 && hasUnexercisedPart(result.covered, this.reliedOn)
     this.features = isUntested ? featuresToAdd(request.bounds, model) : []
     // Half of the steps go to walks, and each of the next bounds is walked up to three times.
-    const { steps = Infinity, raisesOnly } = this.plan
+    const { steps = Infinity, raisesOnly } = this.searchRanges
     this.walkSteps = raisesOnly ? 0 : steps / 2 / (3 * Math.max(1, this.next.length))
   }
 
@@ -141,7 +141,7 @@ export class ModelSearch {
     const states = Math.max(50_000, result.distinct) * 4 ** round
     const higher = (to: Bounds): Bounds =>
       Object.fromEntries(
-        Object.keys(this.plan.ranges!).map((name) => [
+        Object.keys(this.searchRanges.ranges!).map((name) => [
           name,
           Math.max(Number(to[name]), Number(request.bounds[name])) + round,
         ]),
@@ -169,7 +169,7 @@ export class ModelSearch {
   /** Explores the next bounds. A sweep covers those of its ranges, so it is repeated with each of the others. */
   private nextStates(): readonly Probe[] {
     const { request, model, result } = this.run
-    const { isSwept, ranges = {}, steps = Infinity, raisesOnly } = this.plan
+    const { isSwept, ranges = {}, steps = Infinity, raisesOnly } = this.searchRanges
     const ranked = this.rankNext()
     const isRaised = (bounds: Bounds, name: string) => bounds[name] !== request.bounds[name]
     if (isSwept && this.corners.length > 0)

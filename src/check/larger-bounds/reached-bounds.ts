@@ -1,5 +1,5 @@
 /**
- * The result types of the model checker's search beyond the requested bounds (`io/search-models.ts`). `--json` prints these
+ * The result types of the model checker's search beyond the requested bounds (`run/search/search-models.ts`). `--json` prints these
  * fields. Bounds are size limits, such as 3 servers and 1 crash. A variant is a user's change of the spec.
  */
 import type { Counterexample } from '../model/counterexample.js'

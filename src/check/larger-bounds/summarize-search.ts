@@ -8,11 +8,11 @@ import { growthOf } from './state-growth.js'
 
 /** @param isFinished whether corners that no probe has reached are listed too */
 export function summarize(search: ModelSearch, isFinished: boolean): LargerBoundsResult {
-  const { outcomes, plan, run, next } = search
+  const { outcomes, searchRanges, run, next } = search
   const { waived } = search.covered
   const isProbed = (bounds: Bounds) => search.outcomesAt(bounds).length > 0
   // The ranges with a further feature count as bounds near the variant's own.
-  const inRange = ['servers', ...Object.keys(plan.ranges ?? {})]
+  const inRange = ['servers', ...Object.keys(searchRanges.ranges ?? {})]
   const isSmall = ({ method, bounds }: ProbeResult) =>
     method === 'range' &&
     Object.keys(bounds).every((name) => inRange.includes(name) || bounds[name] === run.request.bounds[name])

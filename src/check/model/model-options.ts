@@ -245,3 +245,20 @@ export function givenBounds<Options extends BoundOptions>(
   }
   return withDefaults(options, given as Partial<BoundValues<Options>>)
 }
+
+/** Whether a model is named by a file, rather than by its name. */
+export function isModelFile(model: string): boolean {
+  return /\.[mc]?[jt]s$/.test(model) || isProcedureFile(model)
+}
+
+/** Whether the file is an operator's procedure, in plain text. */
+export function isProcedureFile(model: string): boolean {
+  return /\.txt$/i.test(model)
+}
+
+/** The built-in models, and the way to the options of a user's own. */
+export interface KnownModels {
+  readonly models: readonly ModelOption[]
+  /** The bounds of a model that is named by a file; undefined if only the file knows them. */
+  optionsOfFile(model: string): Promise<ModelOption | undefined>
+}

@@ -8,11 +8,11 @@ import type { ModelRequest } from '../model/counterexample.js'
 import { defaultsOf, type ModelOption } from '../model/model-options.js'
 import { fixesLeader, type Rollout } from './rollout.js'
 import { differingMachines } from './unmixed-parts.js'
-import { namesServers, type Trial, withRollout } from './upgrade-trials.js'
+import { namesServers, type MixedRequest, withRollout } from './mixed-requests.js'
 
 export interface ReachingRun {
   /** The same bounds, for runs with other rollouts. */
-  readonly trial: Trial
+  readonly mixed: MixedRequest
   readonly request: ModelRequest
   /** Whether it has the variant's own bounds. */
   readonly isOwn: boolean
@@ -122,10 +122,10 @@ export function planReachingRuns(
   })
   return [...own.map((request) => ({ request, limits: firstStates, isOwn: true })), ...further].map((run) => {
     const { bounds, ...request } = withRollout(run.request, rollout)
-    const trial: Trial = { request: run.request, method: run.limits.walk ? 'walks' : 'states' }
+    const mixed: MixedRequest = { request: run.request, method: run.limits.walk ? 'walks' : 'states' }
     return {
       ...run,
-      trial,
+      mixed,
       request: { ...request, bounds: { ...bounds, partial: !String(rollout).endsWith('-last') } },
     }
   })

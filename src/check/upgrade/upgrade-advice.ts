@@ -5,7 +5,13 @@ import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest, Violation } from '../model/counterexample.js'
 import { findOwnRequests } from './replicated-parts.js'
 import { formatOrder, type Order, type Rollout } from './rollout.js'
-import { distinctTrials, isOfReplicas, type Trial, withBounds, withoutFailover } from './upgrade-trials.js'
+import {
+  withoutRepeats,
+  isOfReplicas,
+  type MixedRequest,
+  withBounds,
+  withoutFailover,
+} from './mixed-requests.js'
 
 /** The line `upgrade`. `holds` and `violated` are the results of a default check's small run. */
 export interface UpgradeAdvice {
@@ -28,13 +34,16 @@ export interface UpgradeAdvice {
 }
 
 export interface MixedRun {
-  readonly trial: Trial
+  readonly mixed: MixedRequest
   readonly request: ModelRequest
   readonly result: CheckResult
 }
 
-/** Runs trials with a rollout, and returns the first that doesn't pass. */
-export type FindObjection = (trials: readonly Trial[], rollout: Rollout) => Promise<MixedRun | undefined>
+/** Runs requests with a rollout, and returns the first that doesn't pass. */
+export type FindObjection = (
+  mixedRequests: readonly MixedRequest[],
+  rollout: Rollout,
+) => Promise<MixedRun | undefined>
 
 export const formatAdvice = ({ verdict, says }: UpgradeAdvice): string => `${verdict}: ${says}`
 
@@ -71,18 +80,18 @@ const isOpen = (run: MixedRun | undefined): boolean => run !== undefined && run.
 /** @param broken the run in which some mix has a violation */
 export async function adviseOn(
   broken: MixedRun,
-  all: readonly Trial[],
+  all: readonly MixedRequest[],
   variant: Variant,
   find: FindObjection,
 ): Promise<UpgradeAdvice> {
   const harm = formatHarm(broken)
   for (const version of variant.from ? (['new', 'old'] as const) : (['new'] as const)) {
-    const alone = await find([broken.trial], version)
+    const alone = await find([broken.mixed], version)
     if (alone !== undefined)
       return { verdict: 'not known', says: `with ${version} servers alone, ${formatHarm(alone)}` }
   }
-  const trials = distinctTrials([broken.trial, ...all])
-  const forward = await find(trials, 'forward')
+  const mixedRequests = withoutRepeats([broken.mixed, ...all])
+  const forward = await find(mixedRequests, 'forward')
   if (forward === undefined)
     return {
       verdict: 'no rollback',
@@ -96,14 +105,15 @@ export async function adviseOn(
       says: `in some mix, ${harm}, and without rollbacks ${formatHarm(forward)}`,
     }
   return (
-    (await adviseOnClients(forward, trials, variant, find)) ?? adviseOnOrder(forward, trials, variant, find)
+    (await adviseOnClients(forward, mixedRequests, variant, find)) ??
+    adviseOnOrder(forward, mixedRequests, variant, find)
   )
 }
 
 /** Undefined unless clients can avoid the violation by waiting with the new requests. */
 async function adviseOnClients(
   broken: MixedRun,
-  trials: readonly Trial[],
+  mixedRequests: readonly MixedRequest[],
   variant: Variant,
   find: FindObjection,
 ): Promise<UpgradeAdvice | undefined> {
@@ -115,10 +125,10 @@ async function adviseOnClients(
     sentence: `clients last: upgrade all servers, in any order, before clients use ${added.join(' or ')}, and ${advice}.`,
     says: `any order, if clients use ${added.join(' and ')} only after the last upgrade; ${rollback}; before that upgrade, ${formatHarm(broken)}`,
   })
-  const gated = await find(trials, 'gated')
+  const gated = await find(mixedRequests, 'gated')
   if (gated === undefined)
     return waiting('they must stop before a rollback', 'stop that use before a rollback')
-  const forward = isOpen(gated) ? gated : await find(trials, 'gated-forward')
+  const forward = isOpen(gated) ? gated : await find(mixedRequests, 'gated-forward')
   if (forward === undefined) return waiting('no rollback from then on', "don't roll back afterwards")
   return isOpen(forward)
     ? {
@@ -130,7 +140,7 @@ async function adviseOnClients(
 
 async function adviseOnOrder(
   broken: MixedRun,
-  trials: readonly Trial[],
+  mixedRequests: readonly MixedRequest[],
   variant: Variant,
   find: FindObjection,
 ): Promise<UpgradeAdvice> {
@@ -146,22 +156,23 @@ async function adviseOnOrder(
     variant.bounds['symmetry'] === false ? Array.from({ length: Number(servers) }, (_, at) => at + 1) : []
   for (const group of [...(observers ? ['observers' as const] : []), ...sids])
     for (const order of [`${group}-last`, `${group}-first`] as const)
-      if ((await find(trials, order)) === undefined) return only(order)
+      if ((await find(mixedRequests, order)) === undefined) return only(order)
 
-  const order = await findLeadersTurn(broken.trial, trials, find)
+  const order = await findLeadersTurn(broken.mixed, mixedRequests, find)
   const failover = `can elect ${order === 'leader-first' ? 'an old' : 'a new'} server`
-  const isCalm = (trial: Trial) =>
-    !isOfReplicas(trial) &&
-    withoutFailover(trial).some(
-      ({ request }) => keyOfBounds(request.bounds) === keyOfBounds(trial.request.bounds),
+  const isCalm = (mixed: MixedRequest) =>
+    !isOfReplicas(mixed) &&
+    withoutFailover(mixed).some(
+      ({ request }) => keyOfBounds(request.bounds) === keyOfBounds(mixed.request.bounds),
     )
-  if (order && trials.every(isCalm)) return only(order, `; these bounds have no failover, which ${failover}`)
+  if (order && mixedRequests.every(isCalm))
+    return only(order, `; these bounds have no failover, which ${failover}`)
 
   // The election keeps nothing on disk. Elsewhere the stop takes the place of crashes and partitions.
-  const restarts = trials
+  const restarts = mixedRequests
     .filter(({ request }) => request.model !== 'election')
-    .map((trial) => ({ ...trial, request: withBounds(trial.request, { crashes: 0, partitions: 0 }) }))
-  const offline = await find(distinctTrials(restarts), 'offline')
+    .map((mixed) => ({ ...mixed, request: withBounds(mixed.request, { crashes: 0, partitions: 0 }) }))
+  const offline = await find(withoutRepeats(restarts), 'offline')
   const mixed = order
     ? `upgrading ${formatOrder(order)} holds without faults, but a failover ${failover}, and then ${harm}`
     : `in some mix, ${harm}`
@@ -172,12 +183,12 @@ async function adviseOnOrder(
       sentence:
         'stop all servers, then start them with the new version, because a rolling upgrade is unsafe.',
     }
-  const alone = await find([offline.trial], 'new')
+  const alone = await find([offline.mixed], 'new')
   if (alone !== undefined)
     return { verdict: 'not known', says: `${mixed}, and with new servers alone ${formatHarm(alone)}` }
   const purged =
     isOfReplicas(offline) && !isOpen(offline)
-      ? await find(distinctTrials(restarts), 'offline-purged')
+      ? await find(withoutRepeats(restarts), 'offline-purged')
       : offline
   if (purged === undefined)
     return {
@@ -193,12 +204,12 @@ async function adviseOnOrder(
 
 /** The order that holds while one server leads, if the opposite one doesn't. */
 async function findLeadersTurn(
-  broken: Trial,
-  trials: readonly Trial[],
+  broken: MixedRequest,
+  mixedRequests: readonly MixedRequest[],
   find: FindObjection,
 ): Promise<Order | undefined> {
   if (withoutFailover(broken).length === 0) return undefined
-  const calm = distinctTrials(trials.flatMap(withoutFailover))
+  const calm = withoutRepeats(mixedRequests.flatMap(withoutFailover))
   const [first, last] = [await find(calm, 'leader-first'), await find(calm, 'leader-last')]
   if (isOpen(first) || isOpen(last) || (first === undefined) === (last === undefined)) return undefined
   return first === undefined ? 'leader-first' : 'leader-last'

@@ -1,4 +1,5 @@
 /** The declaration of a command's command line. The parser, the help and the completion all read it. */
+import { type Constraint, findConflict } from '../../base/text/flag-constraints.js'
 import { nearest } from '../../base/text/nearest-name.js'
 import { columnWidths, wrapWords } from '../../base/text/wrap-lines.js'
 import { UsageError } from '../usage.js'
@@ -24,15 +25,6 @@ export interface Syntax<Table = FlagTable, Name = string, Min = 0 | 1 | 2> {
   /** The first one that is violated is reported. */
   readonly constraints?: readonly Constraint<Name>[]
 }
-
-type AnyOf<Name> = Name | readonly Name[]
-
-/** Applies if `flag` is given. In a message, `{other}` stands for the flag that is refused beside it. */
-type Constraint<Name> = { readonly flag: AnyOf<Name>; readonly message?: string } & (
-  | { readonly needs: AnyOf<Name> }
-  | { readonly excludes: readonly Name[] }
-  | { readonly allowsOnly: readonly Name[] }
-)
 
 /** The flags of a command line as text, in its order; `true` for a flag without a value. */
 export type RawFlags = ReadonlyMap<string, string | true>
@@ -66,7 +58,8 @@ export function parseArguments<Table extends FlagTable, Min extends 0 | 1 | 2>(
   if ('missing' in count && positional.length < count.min) throw new UsageError(count.missing)
   for (const [name, { missing }] of Object.entries(flags))
     if (missing !== undefined && !given.has(name)) throw new UsageError(missing)
-  for (const constraint of constraints) enforce(constraint, given)
+  const conflict = findConflict(constraints, [...given.keys()])
+  if (conflict !== undefined) throw new UsageError(conflict)
   const values = Object.entries(flags).map(([name, flag]) => [
     name,
     given.has(name) ? flag.read(String(given.get(name)), `--${name}`) : flag.default,
@@ -125,20 +118,4 @@ function splitArguments(
     given.set(name, combine && given.has(name) ? combine(String(given.get(name)), text, `--${name}`) : text)
   }
   return { positional, given }
-}
-
-function enforce(constraint: Constraint<string>, flags: RawFlags): void {
-  const firstGiven = (names: AnyOf<string>) => [names].flat().find((name) => flags.has(name))
-  const flag = firstGiven(constraint.flag)
-  if (flag === undefined) return
-  if ('needs' in constraint) {
-    if (firstGiven(constraint.needs) !== undefined) return
-    throw new UsageError(constraint.message ?? `--${flag} needs --${[constraint.needs].flat()[0]}`)
-  }
-  const other =
-    'excludes' in constraint
-      ? firstGiven(constraint.excludes)
-      : [...flags.keys()].find((name) => name !== flag && !constraint.allowsOnly.includes(name))
-  const { message = `{other} can't be combined with --${flag}` } = constraint
-  if (other !== undefined) throw new UsageError(message.replace('{other}', `--${other}`))
 }

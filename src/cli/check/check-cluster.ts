@@ -1,28 +1,22 @@
 /** `zoospec check --cluster URL`: explores one model together with other processes. */
-import { join } from 'node:path'
 import { amount } from '../../base/text/format-numbers.js'
 import { exitCodeOf } from '../../check/engine/verdict.js'
 import type * as ClusterModule from '../../check/io/cluster/check-in-cluster.js'
-import type { Engine } from '../../check/io/engine.js'
-import type { ModelRequest } from '../../check/model/counterexample.js'
+import type { CheckPlan } from '../../check/plan/check-plan.js'
+import type { CheckHost, Engine } from '../../check/run/context.js'
 import type { Part } from '../part/part-flags.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { UsageError } from '../usage.js'
-import type { CheckPlan } from './check-plan.js'
 
 /** Loaded on demand: other explorations need no Redis client. */
 const cluster = (): Promise<typeof ClusterModule> => import('../../check/io/cluster/check-in-cluster.js')
 
-/** The only plan and its only request. Throws a {@link UsageError} if there are several. */
-export function clusterPlan(plans: readonly CheckPlan[]): {
-  readonly plan: CheckPlan
-  readonly request: ModelRequest
-} {
-  const asked = plans.flatMap((plan) => plan.requests.map((request) => ({ plan, request })))
-  const [only, other] = asked
-  if (only !== undefined && other === undefined) return only
-  const names = asked.map(({ request }) => request.model)
+/** The only plan, which has only one request. Throws a {@link UsageError} if there are several. */
+export function clusterPlan(plans: readonly CheckPlan[]): CheckPlan {
+  const asked = plans.flatMap(({ requests }) => requests)
+  if (asked.length === 1) return plans[0]!
+  const names = asked.map(({ model }) => model)
   throw new UsageError(`--cluster explores one model; expected --model with one of ${names.join(', ')}`)
 }
 
@@ -49,13 +43,14 @@ export function clusterEngine(on: Engine, url: string, part: Part, output: Outpu
 
 /** The other parts only help. @returns the exit code of part 1 */
 export async function helpCluster(
-  request: ModelRequest,
-  { options, json }: CheckPlan,
+  { requests, options, format }: CheckPlan,
+  host: CheckHost,
   url: string,
   part: Part,
   output: Output,
   signal: AbortSignal,
 ): Promise<number> {
+  const request = requests[0]!
   const { number, of } = part.shard
   let line = ''
   const show = (text: string) => progress(output, (line = `part ${number}/${of}: ${text}`))
@@ -70,8 +65,9 @@ export async function helpCluster(
     () =>
       checkInCluster(request, {
         ...limitsOf(options),
-        // Each model has a folder of its own, as in part 1.
-        ...(options.checkpoint === undefined ? {} : { checkpoint: join(options.checkpoint, request.model) }),
+        ...(options.checkpoint === undefined
+          ? {}
+          : { checkpoint: host.checkpointOf(options.checkpoint, request.model) }),
         url,
         ...part,
         signal,
@@ -84,7 +80,7 @@ export async function helpCluster(
     tell(`part ${number}/${of} was interrupted; the others wait until the same command starts it again`)
     return 3
   }
-  if (!json) output.write(`part ${number}/${of}: ${run.heard.verdict}; part 1 has the result\n`)
+  if (format !== 'json') output.write(`part ${number}/${of}: ${run.heard.verdict}; part 1 has the result\n`)
   return run.heard.code
 }
 

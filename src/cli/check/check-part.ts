@@ -1,27 +1,15 @@
 /** `zoospec check --shard I/N`: takes a part of the random walks, or checks a part of the models or variants. */
-import { join, relative } from 'node:path'
-import type { PartFinding } from '../../base/shards/part-report.js'
+import { join } from 'node:path'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
-import { formatTransition } from '../../check/coverage/format-transition.js'
 import { worstOf } from '../../check/engine/verdict.js'
-import type { CheckedModel } from '../../check/io/check-models.js'
-import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
-import { keyOf } from '../../check/model/findings.js'
-import type { UpgradeAdvice } from '../../check/upgrade/upgrade-advice.js'
+import { digestInputs, summarizeSlice } from '../../check/io/part-results.js'
+import type { CheckPlan } from '../../check/plan/check-plan.js'
+import type { CheckReport } from '../../check/run/evidence.js'
 import type { Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import type { Output } from '../terminal/output.js'
-import type { CheckPlan } from './check-plan.js'
 import type { CheckFlags } from './check-syntax.js'
-
-export interface CheckedPlan {
-  readonly checked: readonly CheckedModel[]
-  readonly code: number
-  readonly advice?: UpgradeAdvice
-  /** What the verdict means for Apache's protocol. */
-  readonly protocol?: string | undefined
-}
 
 /** @param run checks a plan, and prints its results @returns the exit code */
 export async function checkPart(
@@ -29,18 +17,14 @@ export async function checkPart(
   part: Part,
   flags: CheckFlags,
   output: Output,
-  run: (plan: CheckPlan) => Promise<CheckedPlan>,
+  run: (plan: CheckPlan) => Promise<CheckReport>,
 ): Promise<number> {
   const { shard, folder } = part
   const isWalk = flags.walk
   const slices = isWalk ? plans : ownOf(shard, plans.flatMap(slicesOf))
   const named = isWalk ? 'shares of random walks' : flags.variant !== undefined ? 'variants' : 'models'
-  const files = Object.assign({}, ...plans.flatMap(({ requests }) => requests.map(digestsOf))) as Record<
-    string,
-    string
-  >
+  const files = digestInputs(plans, flags.after)
   const { seed, earlier } = plans[0]!.options
-  if (flags.after !== undefined) Object.assign(files, digestOfFiles([flags.after]))
   const shared = sharedRun('check', flags.given, files, isWalk ? { seed: String(seed) } : {})
   const record = new PartRecord(part, shared, slices.length, named)
   // Only shard 1 starts with the step counts of `--after`. Otherwise `zoospec merge` would add them once for each shard.
@@ -58,21 +42,17 @@ export async function checkPart(
   for (const [at, slice] of slices.entries()) {
     const out =
       slice.out ?? join(folder, `part-${shard.number}`, ...(slices.length > 1 ? [String(at + 1)] : []))
-    const { checked, code } = await run({
+    const report = await run({
       ...slice,
       out,
       options: isWalk ? { ...slice.options, shard, onWalked } : slice.options,
     })
-    codes.push(code)
-    for (const { transitions } of checked.map(({ result }) => result.covered))
-      for (const transition of transitions) {
-        reachable.add(formatTransition(transition))
-        if (transition.taken > 0) reached.add(formatTransition(transition))
-      }
-    const isWhole =
-      checked.length >= slice.requests.length &&
-      checked.every(({ result }) => result.verdict !== 'unfinished')
-    const findings = checked.flatMap((each) => findingsOf(each, folder))
+    codes.push(report.exitCode)
+    const { transitions, isWhole, findings } = summarizeSlice(slice, report, folder)
+    for (const { name, isTaken } of transitions) {
+      reachable.add(name)
+      if (isTaken) reached.add(name)
+    }
     if (isWhole) record.ran(findings)
     else record.found(findings)
   }
@@ -87,17 +67,4 @@ export async function checkPart(
 function slicesOf(plan: CheckPlan): readonly CheckPlan[] {
   if (plan.variant !== undefined) return [plan]
   return plan.requests.map((request) => ({ ...plan, requests: [request] }))
-}
-
-function findingsOf({ request, result, kept }: CheckedModel, folder: string): PartFinding[] {
-  const subject = request.variant ?? request.model
-  const untested = { key: `${subject} ${result.verdict}`, text: `${subject}: ${result.verdict}` }
-  if (result.verdict === 'not exercised') return [untested]
-  return result.violations.map(({ violation }, at) => ({
-    key: `${subject} ${keyOf(violation)}`,
-    text: `${subject}: ${violation.rule}: ${violation.name}`,
-    ...(kept[at] === undefined
-      ? {}
-      : { again: `npx zoospec replay {dir}/${relative(folder, kept[at]).replaceAll('\\', '/')}` }),
-  }))
 }

@@ -1,8 +1,7 @@
 /** The command line of `zoospec check`. */
-import { isProcedureFile } from '../../check/io/counterexample-files.js'
-import type { ModelOption } from '../../check/model/model-options.js'
-import { procedures } from '../../check/models/lists/procedure-space.js'
-import { ownRecipes } from '../../check/models/recipes/own-recipe.js'
+import { fileModels } from '../../check/io/engine.js'
+import { isProcedureFile, type ModelOption } from '../../check/model/model-options.js'
+import { conflicts, numberOptions } from '../../check/plan/check-options.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, type Values } from '../arguments/syntax.js'
 import { partFlags } from '../part/part-flags.js'
@@ -41,11 +40,15 @@ const own = {
     'exit with 3 unless the protocol that zoospec prove has proved safe allows every explored step, also at larger bounds',
   ),
   'raise-bounds': flag.toggle('keep raising the bounds until a violation is found, or --minutes have passed'),
-  minutes: flag.whole('N', 'with --raise-bounds: spend at most N minutes on each model', { default: 5 }),
+  minutes: flag.whole(
+    'N',
+    'with --raise-bounds: spend at most N minutes on each model',
+    numberOptions.minutes,
+  ),
   bounds: flag.adding(flag.text('LIST', 'set the bounds of a model of your own, as name=value,name=value')),
   depth: flag.whole('N', 'stop at paths of N steps (default: no limit)'),
   states: flag.whole('N', 'stop after N distinct states, or N steps of walks (default: no limit)'),
-  'max-violations': flag.whole('N', 'stop after N different violations', { default: 1 }),
+  'max-violations': flag.whole('N', 'stop after N different violations', numberOptions.maxViolations),
 
   walk: flag.under(
     'Sample a model that is too large',
@@ -57,7 +60,7 @@ const own = {
   seed: flag.whole(
     'N',
     'with --walk: use this random seed (default {default}, or the next unused one with --after)',
-    { min: 0, default: 1 },
+    numberOptions.seed,
   ),
   after: flag.text(
     'FILE',
@@ -68,9 +71,11 @@ const own = {
     'Run for long, or on several machines',
     flag.whole('N', 'use N worker threads (default: one for each processor)'),
   ),
-  'max-memory': flag.whole('MB', 'stop when this process needs more memory (default: 85 % of the machine)', {
-    min: 100,
-  }),
+  'max-memory': flag.whole(
+    'MB',
+    'stop when this process needs more memory (default: 85 % of the machine)',
+    numberOptions.maxMemory,
+  ),
   checkpoint: flag.outputFolder('save the progress in DIR, so that --resume can continue the run'),
   resume: flag.toggle('continue from the checkpoint in --checkpoint DIR'),
   ...partFlags,
@@ -88,8 +93,7 @@ const own = {
 
 export type CheckFlags = Values<typeof own>
 
-const oneWalk =
-  "--guided needs --walk. It takes one walk, so it can't be combined with --shard, --report, --after or --depth"
+const { procedures, ownRecipes } = fileModels
 
 export function checkSyntax(models: readonly ModelOption[]) {
   return defineSyntax({
@@ -104,51 +108,6 @@ comparison that --proof asks for didn't pass.`,
     adviseOn: (argument) => adviseFlag(argument, models),
     moreHelp: (args) =>
       formatModelHelp(args, models, (file) => (isProcedureFile(file) ? procedures : ownRecipes)),
-    constraints: [
-      {
-        flag: 'after',
-        needs: 'walk',
-        message: '--after needs --walk: only random walks continue from others',
-      },
-      { flag: 'resume', needs: 'checkpoint', message: '--resume needs --checkpoint DIR' },
-      { flag: 'seed', needs: 'walk', message: '--seed needs --walk: nothing else is random' },
-      { flag: 'guided', needs: 'walk', message: oneWalk },
-      { flag: 'guided', excludes: ['shard', 'report', 'after', 'depth'], message: oneWalk },
-      {
-        flag: 'walk',
-        excludes: ['checkpoint'],
-        message: "--walk can't be combined with --checkpoint; to continue, use a new --seed",
-      },
-      {
-        flag: 'walk',
-        excludes: ['max-memory'],
-        message: "--walk can't be combined with --max-memory; limit the walks with --states",
-      },
-      { flag: 'minutes', needs: 'raise-bounds' },
-      {
-        flag: 'raise-bounds',
-        excludes: ['walk', 'depth', 'states', 'checkpoint'],
-        message: "--raise-bounds explores all states at each bound; it can't be combined with {other}",
-      },
-      {
-        flag: 'raise-bounds',
-        excludes: ['no-beyond'],
-        message: "--raise-bounds and {other} can't be combined",
-      },
-      {
-        flag: 'proof',
-        excludes: ['walk', 'depth', 'states', 'checkpoint', 'cluster', 'shard'],
-        message: "--proof explores every state in one run; it can't be combined with {other}",
-      },
-      { flag: 'no-apache', needs: 'variant' },
-      { flag: 'upgrade', needs: 'variant', message: '--upgrade needs --variant FILE: the new version' },
-      { flag: 'upgrade', excludes: ['walk', 'proof', 'checkpoint', 'cluster', 'shard', 'raise-bounds'] },
-      { flag: 'cluster', excludes: ['walk', 'workers', 'raise-bounds', 'resume', 'report'] },
-      {
-        flag: 'cluster',
-        needs: 'shard',
-        message: '--cluster needs --shard I/N: this process, and how many there are',
-      },
-    ],
+    constraints: conflicts,
   })
 }

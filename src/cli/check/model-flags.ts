@@ -1,11 +1,12 @@
 /** The flags of the models' bounds, and their help, for `check` and `traces`. */
 import { existsSync } from 'node:fs'
+import { nearest } from '../../base/text/nearest-name.js'
 import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
-import { isModelFile, isProcedureFile } from '../../check/io/counterexample-files.js'
-import { didYouMean } from '../../check/model/input-error.js'
-import { boundsOf, type ModelOption } from '../../check/model/model-options.js'
+import { isModelFile, isProcedureFile, boundsOf, type ModelOption } from '../../check/model/model-options.js'
+import { OptionError } from '../../check/plan/check-options.js'
 import * as flag from '../arguments/flag.js'
-import type { FlagTable } from '../arguments/syntax.js'
+import type { FlagTable, RawFlags } from '../arguments/syntax.js'
+import { UsageError } from '../usage.js'
 
 const helpWidth = 100
 
@@ -17,6 +18,29 @@ export function boundFlags(models: readonly ModelOption[]): FlagTable {
     else flags[name] = flags[`no-${name}`] = { ...flag.toggle(about), isUnlisted: true }
   }
   return flags
+}
+
+/** The bounds that the flags of {@link boundFlags} have set. */
+export function readBounds(
+  given: RawFlags,
+  models: readonly ModelOption[],
+): Record<string, number | boolean> {
+  const bounds: Record<string, number | boolean> = {}
+  for (const [name, { default: usual }] of Object.entries(boundsOf(models))) {
+    const value = given.get(name)
+    if (value !== undefined) bounds[name] = value === true ? value : Number(value)
+    if (typeof usual === 'boolean' && given.has(`no-${name}`)) bounds[name] = false
+  }
+  return bounds
+}
+
+/** Runs the planning, whose errors about options need the command's help. */
+export async function withUsageErrors<Result>(plan: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await plan()
+  } catch (error) {
+    throw error instanceof OptionError ? new UsageError(error.message) : error
+  }
 }
 
 /** The bounds of the model that `--model` names, or else the list of models. @param ofFile the bounds of a user's file */
@@ -31,11 +55,12 @@ export function formatModelHelp(
   const model = isModelFile(name) ? ofFile?.(name) : models.find((each) => each.name === name)
   if (model !== undefined) return formatBounds(model)
   const names = models.map((each) => each.name)
+  const meant = nearest(name, names)
   return [
     ...wrapWords(`Models: ${names.join(', ')}.`, helpWidth),
     name === '' || isModelFile(name)
       ? '--model NAME --help describes a model, and lists its bounds: limits on its size, such as --servers N.'
-      : `There is no model ${name}${didYouMean(name, names)}`,
+      : `There is no model ${name}${meant ? `; did you mean ${meant}?` : ''}`,
   ].join('\n')
 }
 

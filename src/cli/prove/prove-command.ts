@@ -6,17 +6,17 @@ import { changingZab } from '../../../spec/proof/changing-proof.js'
 import { changedProtocol, listChanges, type Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { duration } from '../../base/text/format-numbers.js'
-import { openSolver, type SolverName, solverNames } from '../../check/io/solver/solvers.js'
+import { proveWithSolver } from '../../check/io/solver/prove-with-solver.js'
+import { type SolverName, solverNames } from '../../check/io/solver/solvers.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { InputError } from '../../check/model/input-error.js'
 import { arguedObligations } from '../../check/proof/argued-obligations.js'
 import { detailsOf, headlineOf } from '../../check/proof/format-proof.js'
 import { obligationsOf } from '../../check/proof/obligations.js'
-import { type Proof, prove } from '../../check/proof/prove.js'
 import { scriptOf } from '../../check/proof/smt-lib.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
-import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
+import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { UsageError } from '../usage.js'
@@ -84,29 +84,17 @@ async function proveWith(args: readonly string[], output: Output, signal: AbortS
 }
 
 /** Undefined if it is interrupted. */
-export async function proveWithProgress(
+function proveWithProgress(
   protocol: Protocol,
   name: SolverName | undefined,
   output: Output,
   signal: AbortSignal,
   changing?: Argument,
-): Promise<{ readonly proof: Proof; readonly solver: string } | undefined> {
-  const solver = await openSolver(name)
+): ReturnType<typeof proveWithSolver> {
   let line = 'prove: starting the solver'
-  const onProgress = (done: number, all: number) =>
-    progress(output, (line = `prove: ${done} of ${all} obligations`))
-  try {
-    const proof = await withProgressLines(
-      output,
-      () => line,
-      () => Promise.race([prove(protocol, solver, onProgress, changing), whenAborted(signal)]),
-      5000,
-    )
-    return proof && { proof, solver: solver.name }
-  } finally {
-    progress(output, '')
-    await solver.close()
-  }
+  const onProgress = (doing: string) => progress(output, (line = `prove: ${doing}`))
+  const work = () => proveWithSolver(protocol, { name, changing, signal, onProgress })
+  return withProgressLines(output, () => line, work, 5000).finally(() => progress(output, ''))
 }
 
 function readSolver(text: string): SolverName {

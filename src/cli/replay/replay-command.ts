@@ -1,10 +1,11 @@
 /** `zoospec replay`: repeats a counterexample's steps on the spec or on servers, and reports whether the violation is still there. */
 import { writeFileSync } from 'node:fs'
 import { placeOfStep, readCounterexampleFile } from '../../check/io/counterexample-files.js'
-import { engine, type Engine } from '../../check/io/engine.js'
+import { engine } from '../../check/io/engine.js'
+import type { Engine } from '../../check/run/context.js'
 import { formatReplayTest } from '../../check/io/replay-test-file.js'
 import { spaceOf } from '../../check/io/requested-space.js'
-import { retrace } from '../../check/io/retrace.js'
+import { retrace } from '../../check/run/retrace.js'
 import { type Counterexample, nothingBroken } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { AnyModel } from '../../check/model/space.js'

@@ -4,7 +4,8 @@ import { createWriteStream, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { isModelFile } from '../../check/io/counterexample-files.js'
+import { isModelFile } from '../../check/model/model-options.js'
+import { loadVariant } from '../../check/io/variant-file.js'
 import { spaceOf } from '../../check/io/requested-space.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
@@ -17,8 +18,8 @@ import { findStepKinds } from '../../check/traces/step-kinds.js'
 import * as flag from '../arguments/flag.js'
 import { checkWritable, checkWritableFolder } from '../arguments/output-files.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
-import { adviseFlag, boundFlags, formatModelHelp } from '../check/model-flags.js'
-import { givenVariant, modelRequests } from '../check/model-requests.js'
+import { adviseFlag, boundFlags, formatModelHelp, readBounds, withUsageErrors } from '../check/model-flags.js'
+import { modelRequests } from '../../check/plan/model-requests.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 
@@ -67,8 +68,8 @@ export async function main(args: readonly string[], output: Output = terminal())
     throw new UsageError('--format itf writes one file for each walk, and needs --out FOLDER')
   const checkOut = format === 'itf' ? checkWritableFolder : checkWritable
   if (out !== undefined) checkOut(out, '--out')
-  const variant = await givenVariant(flags)
-  const request = requestOf(flags, variant)
+  const variant = flags.variant === undefined ? undefined : await loadVariant(flags.variant)
+  const request = await withUsageErrors(() => requestOf(flags, variant))
   const space = await spaceOf(withoutOptionalEvents(request, variant))
   const { names, ways, isWhole } = findStepKinds(space, flags.states)
   const walks = coveringWalks(space, ways, { seed, count: flags.count, steps: flags.steps })
@@ -93,7 +94,12 @@ export async function main(args: readonly string[], output: Output = terminal())
 
 /** The model to walk, without symmetry: a server keeps its name from step to step. */
 function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
-  const [request] = modelRequests(flags, builtInModels, variant)
+  const options = {
+    model: flags.model,
+    variant: flags.variant,
+    bounds: readBounds(flags.given, builtInModels),
+  }
+  const [request] = modelRequests(options, builtInModels, variant)
   if (request === undefined || isModelFile(request.model)) return request!
   // A driver (a user's program that replays these walks) knows only the events it was written for, so failovers are opt-in.
   const unwanted = flags.given.has('failovers') ? ['symmetry'] : ['symmetry', 'failovers']

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
-import { findDepartureInFailover } from '../../../src/check/io/search-departure.js'
+import { findDepartureInFailover } from '../../../src/check/run/search/search-departure.js'
 import { statesFor } from '../../../src/check/larger-bounds/probe.js'
 import { type Bounds, flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'

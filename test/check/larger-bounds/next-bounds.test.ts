@@ -1,8 +1,8 @@
 /** The choice of the next larger bounds. */
 // runner: computes
 import test from 'ava'
-import type { Engine } from '../../../src/check/io/engine.js'
-import { probeAll } from '../../../src/check/io/run-probes.js'
+import type { Engine } from '../../../src/check/run/context.js'
+import { probeAll } from '../../../src/check/run/search/run-probes.js'
 import { findLargest } from '../../../src/check/larger-bounds/probe.js'
 import { adviseOnBounds } from '../../../src/check/larger-bounds/summarize-search.js'
 import { growthOf, smallestFirst } from '../../../src/check/larger-bounds/state-growth.js'

@@ -2,8 +2,9 @@
 // runner: computes
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import test from 'ava'
-import { type Engine, oneThread } from '../../../src/check/io/engine.js'
-import { probeAll } from '../../../src/check/io/run-probes.js'
+import { oneThread } from '../../../src/check/engine/engine-options.js'
+import type { Engine } from '../../../src/check/run/context.js'
+import { probeAll } from '../../../src/check/run/search/run-probes.js'
 import { firstStates } from '../../../src/check/larger-bounds/probe.js'
 import { smallEngine, smallModels } from '../../support/small-engine.js'
 import { signal } from './search-beyond.js'

@@ -1,8 +1,10 @@
 /** Runs the search at larger bounds for one model, on the real engine or on one that explores nothing. */
 import type { CoverageSummary } from '../../../src/check/coverage/coverage.js'
-import { type Engine, engine, oneThread } from '../../../src/check/io/engine.js'
-import { Search, type SearchOptions, type Stage } from '../../../src/check/io/search-models.js'
-import type { Job } from '../../../src/check/io/thread-job.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { oneThread } from '../../../src/check/engine/engine-options.js'
+import type { Engine } from '../../../src/check/run/context.js'
+import { Search, type SearchOptions, type Stage } from '../../../src/check/run/search/search-models.js'
+import type { Job } from '../../../src/check/engine/jobs.js'
 import { ModelSearch, type SearchScope } from '../../../src/check/larger-bounds/model-search.js'
 import type { CompleteRun } from '../../../src/check/larger-bounds/probe.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
@@ -42,6 +44,7 @@ export function idleEngine(coveredAt: (bounds: Bounds) => CoverageSummary) {
   const on: Engine = {
     ...smallEngine(),
     runJob: runJob as Engine['runJob'],
+    findBoundsOfRelatedBugs: engine.findBoundsOfRelatedBugs,
     async runCheck({ bounds }, { states, workers }) {
       asked.push({ bounds, states, workers })
       return { ...(await quietResult()), distinct: states!, exhausted: false, covered: coveredAt(bounds) }

@@ -2,9 +2,9 @@
 // runner: computes, large
 import test from 'ava'
 import type { CoverageSummary } from '../../../src/check/coverage/coverage.js'
-import type { Engine } from '../../../src/check/io/engine.js'
+import type { Engine } from '../../../src/check/run/context.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
-import type { Job } from '../../../src/check/io/thread-job.js'
+import type { Job } from '../../../src/check/engine/jobs.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
 import { cornerTable, formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'

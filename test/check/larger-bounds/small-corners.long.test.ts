@@ -1,8 +1,10 @@
 /** The ranges of small bounds: the rule that chooses them, and generated mistakes that show only when a step is repeated. */
 // runner: computes
 import test, { type ExecutionContext } from 'ava'
-import { type Engine, engine, oneThread } from '../../../src/check/io/engine.js'
-import { probeAll } from '../../../src/check/io/run-probes.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { oneThread } from '../../../src/check/engine/engine-options.js'
+import type { Engine } from '../../../src/check/run/context.js'
+import { probeAll } from '../../../src/check/run/search/run-probes.js'
 import { formatSmallCorners } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { rangesAround } from '../../../src/check/larger-bounds/search-ranges.js'
 import { findLargest, isBroken, type Subject } from '../../../src/check/larger-bounds/probe.js'

@@ -28,7 +28,7 @@ import {
 } from '../../../src/check/models/service/scenes/catalogue.js'
 import { subsystems } from '../../../src/check/models/subsystems.js'
 import { builtInModels } from '../../../src/check/models/built-in-models.js'
-import { modelRequests } from '../../../src/cli/check/model-requests.js'
+import { modelRequests } from '../../../src/check/plan/model-requests.js'
 import { atNight, inGate } from '../../support/skips.js'
 import { explore, firstBroken } from './explore-model.js'
 
@@ -349,9 +349,7 @@ test('the service checks a change of each subsystem, unless --model names anothe
   })) {
     const variant = variantWith({ bounds: { model: small }, machines: { [machine]: provide({}) } })
     const chosen = (model?: string) =>
-      modelRequests({ model, variant: 'file', given: new Map() }, builtInModels, variant).map(
-        (each) => each.model,
-      )
+      modelRequests({ model, variant: 'file' }, builtInModels, variant).map((each) => each.model)
     t.deepEqual([chosen(), chosen(small)], [[small, 'service'], [small]])
   }
 })

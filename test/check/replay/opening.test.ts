@@ -5,7 +5,7 @@ import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { openingOf } from '../../../src/check/replay/opening.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { retrace } from '../../../src/check/io/retrace.js'
+import { retrace } from '../../../src/check/run/retrace.js'
 import { keptCounterexamples } from '../../support/kept-counterexamples.js'
 import { model } from '../../support/lease-model.js'
 

@@ -2,7 +2,7 @@
 // runner: computes, large
 import test from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
-import { retrace } from '../../../src/check/io/retrace.js'
+import { retrace } from '../../../src/check/run/retrace.js'
 import { fileURLToPath } from 'node:url'
 
 const variant = fileURLToPath(new URL('../changes/watches-outlive.js', import.meta.url))

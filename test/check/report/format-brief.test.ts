@@ -1,7 +1,7 @@
 /** The default output of `zoospec check` says what was explored, and keeps its warnings. */
 import test from 'ava'
 import type { TransitionCount } from '../../../src/check/coverage/coverage.js'
-import { oneThread } from '../../../src/check/io/engine.js'
+import { oneThread } from '../../../src/check/engine/engine-options.js'
 import type { Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { describeRequest } from '../../../src/check/report/bounds-in-words.js'
 import { listExplored, listUntaken } from '../../../src/check/report/format-brief.js'

@@ -6,12 +6,12 @@ import { variant as twoPending } from '../../../spec/variants/two-changes-pendin
 import { defineVariant, type Variant } from '../../../spec/variants/variant.js'
 import { builtInModels } from '../../../src/check/models/built-in-models.js'
 import { changedEvents } from '../../../src/check/variants/changed-events.js'
-import { modelRequests } from '../../../src/cli/check/model-requests.js'
+import { modelRequests } from '../../../src/check/plan/model-requests.js'
 
 const changing = (machines: Variant['machines']): Variant =>
   defineVariant({ id: 'own', title: 'own', forbidden: [], bounds: {}, machines })
 const modelsOf = (variant: Variant) =>
-  modelRequests({ variant: 'own.ts', given: new Map() }, builtInModels, variant).map(({ model }) => model)
+  modelRequests({ variant: 'own.ts' }, builtInModels, variant).map(({ model }) => model)
 
 test('a change of the step for RECONFIG is checked only where members change', (t) => {
   const variant = changing(twoPending.machines)

@@ -89,6 +89,12 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
     `export type It = import('../report/format-result.js').It\n`,
     /src\/check\/engine stands before src\/check\/report/,
   ],
+  [
+    'src/cli/check/new.ts',
+    use('../../check/run/own-bounds.js'),
+    /may not import src\/check\/run\/own-bounds.ts/,
+  ],
+  ['src/check/print/new.ts', use('../io/engine.js'), /do not know who runs them/],
   ['src/attic/new.ts', 'export const it = 1\n', /src\/attic\/\d+-new.ts is in no layer/],
   ['spec/tree/new.ts', use('./back.js'), /circle: (spec\/tree\/\d+-new.ts) -> spec\/tree\/back.ts -> \1/],
   [
@@ -139,6 +145,7 @@ const allowed: readonly (readonly [file: string, text: string])[] = [
   ['src/diagram/machines.ts', use('../../../spec/service/service-machine.js')],
   ['src/cli/serve/serve-command.ts', use('../../server/io/server.js')],
   ['src/check/models/built-in-models.ts', use('../../../spec/ensemble/ensemble-network.js')],
+  ['src/cli/check/new.ts', use('../../check/run/run-plan.js')],
   ['src/conform/suite/io/read-cases.ts', use('node:fs')],
   ['src/check/io/exploration.ts', use('node:fs')],
   ['src/check/io/load-version.ts', use('../../../spec/variants/variant.js')],

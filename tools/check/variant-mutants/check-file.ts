@@ -1,6 +1,7 @@
 /** Runs `zoospec check --variant FILE --no-beyond` in this thread, silently, and only up to the first violation. */
 import { noPaint } from '../../../src/base/text/colors.js'
-import { engine, type Engine } from '../../../src/check/io/engine.js'
+import { engine } from '../../../src/check/io/engine.js'
+import type { Engine } from '../../../src/check/run/context.js'
 import { exploreSpace } from '../../../src/check/io/explore-space.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { checkWith } from '../../../src/cli/check/check-command.js'

@@ -29,7 +29,7 @@ const maxChosen = 12
 const maxChosenInScene = 3
 
 /** Tries moves on machines whose steps don't count for the report. */
-export class MoveTrial {
+export class MoveTester {
   private readonly coverage = new Coverage()
   private readonly checked: CheckedService
 

@@ -8,7 +8,7 @@ import { isSameValue } from '../../../../core/machine/same-value.js'
 import { findAdded } from './added-operations.js'
 import { buildValues, varyEach, varyPairs } from './arguments.js'
 import { buildCatalogue, buildShortCatalogue, rareRequests, specSamples } from './catalogue.js'
-import { choose, MoveTrial, type CandidateMove } from './choice.js'
+import { choose, MoveTester, type CandidateMove } from './choice.js'
 import { faultsOf, formatMove, type SceneMove, rareMoves, sends } from './moves.js'
 import { buildScenes, type Scene } from './scenes.js'
 
@@ -165,10 +165,10 @@ export class Repertoire {
         reaching: [...this.usual.keys()],
         changedOps: new Set(),
       }
-    const probe = new MoveTrial(this.variant)
+    const tester = new MoveTester(this.variant)
     const found = this.scenes
       .filter(({ catalogue }) => catalogue !== 'none')
-      .flatMap((scene) => probe.findReaching(scene, this.movesOf(scene)))
+      .flatMap((scene) => tester.findReaching(scene, this.movesOf(scene)))
     // A change that no single move reaches may need two.
     const reaching = [...this.usual.keys()].filter(
       (move) => found.length === 0 || found.some((each) => each.isDirect && each.move === move),
