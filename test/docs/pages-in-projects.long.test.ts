@@ -1,7 +1,7 @@
 /** The pages in npm's package: it has all files that they name, and their examples run in an empty project that has installed it. */
 // runner: alone
 import { spawn } from 'node:child_process'
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, normalize, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import test, { type ExecutionContext } from 'ava'
@@ -53,12 +53,16 @@ function projectOf(t: ExecutionContext, page: string): PackedProject {
   return project
 }
 
-test('docs/importing.md: its example passes, and a strict program finds the types', (t) => {
+test('docs/importing.md: its examples pass, and a strict program finds the types', (t) => {
   const project = projectOf(t, readFileSync('docs/importing.md', 'utf8'))
   t.is(project.run('--test', 'server.test.mjs'), 'passed')
+  copyFileSync(join(project.installed, 'docs/examples/ack-early.ts'), join(project.folder, 'ack-early.ts'))
+  t.is(project.run('node_modules/ava/entrypoints/cli.js', 'check.test.mjs'), 'passed')
   writeFileSync(
     join(project.folder, 'typed.ts'),
-    `import { startServer, type EmbeddedServer } from 'zoospec/server'
+    `import { check, type Verdict } from 'zoospec/check'
+import { startServer, type EmbeddedServer } from 'zoospec/server'
+export const verdict: Verdict = (await check({ model: 'lease', bounds: { clients: 1 } })).verdict
 const server: EmbeddedServer = await startServer({ port: 0, config: { tickTime: 200 } })
 const address: string = server.address
 await server.stop()

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../support/folders.js'
 const checkout = join(import.meta.dirname, '..', '..', '..')
 
 /** These modules have types of the spec and the checker in their signatures. All types of the others must have a page. */
-const mayUseInnerTypes = /is referenced by zoospec\/(spec|variant|model|replay|conform)\b/
+const mayUseInnerTypes = /is referenced by zoospec\/(spec|variant|model|replay|conform|check)\b/
 
 class Collector extends Logger {
   readonly said: string[] = []
