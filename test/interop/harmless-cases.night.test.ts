@@ -9,7 +9,8 @@ import { runRandomPrograms } from '../../src/conform/suite/random-programs.js'
 import { connect, connectWhenReady, disconnect } from '../../src/conform/suite/suite-sessions.js'
 import { superDigest } from '../../src/conform/suite/target/configured.js'
 import type { Address } from '../../src/conform/suite/target/target.js'
-import { type Visit, visitTarget } from '../../src/conform/suite/visit-target.js'
+import { withTarget } from '../support/with-target.js'
+import type { ProgramRunner } from '../../src/conform/suite/random-programs.js'
 import { succeeds } from '../../src/conform/suite/with-limit.js'
 import { seed } from '../support/runs.js'
 import { ifInstalled } from '../support/skips.js'
@@ -84,7 +85,11 @@ type Role = 'leader' | 'follower' | 'all servers'
 const options = { replyTimeout, configured: { enforceQuota: true, superDigest, checkInterval } }
 
 /** Runs the cases one at a time, and returns the first after which the ensemble is harmed. */
-async function firstHarmful(ensemble: Ensemble, cases: readonly Case[], { run }: Visit): Promise<number> {
+async function firstHarmful(
+  ensemble: Ensemble,
+  cases: readonly Case[],
+  { run }: ProgramRunner,
+): Promise<number> {
   for (const [at, each] of cases.entries()) {
     const { why } = await run(each)
     if (why?.startsWith('not reached') === true) throw new Error(`${each.name}: ${why}`)
@@ -103,7 +108,7 @@ for (const role of ['follower', 'leader', 'all servers'] as const)
     let left = unmarked.filter((each) => serversOf(each) > 1 === (role === 'all servers'))
     while (left.length > 0) {
       const addresses = await ensemble.addressesOf(role)
-      const at = await visitTarget(addresses, options, (visit) => firstHarmful(ensemble, left, visit))
+      const at = await withTarget(addresses, options, (runner) => firstHarmful(ensemble, left, runner))
       if (at === -1) break
       harmful.push(left[at]!.name)
       left = left.slice(at + 1)
@@ -116,15 +121,15 @@ for (const role of ['follower', 'leader', 'all servers'] as const)
 withApache(`random programs don't harm Apache ${apacheRelease}`, async (t) => {
   t.timeout(300_000)
   const ensemble = await Ensemble.launch(t)
-  const { outcome } = await visitTarget(await ensemble.addressesOf('all servers'), options, (visit) => {
+  const { outcome } = await withTarget(await ensemble.addressesOf('all servers'), options, (runner) => {
     // Only harm ends the run, and no other deviation.
-    const run: Visit['run'] = async (each) => {
-      const result = { ...(await visit.run(each)) }
+    const run: ProgramRunner['run'] = async (each) => {
+      const result = { ...(await runner.run(each)) }
       delete result.deviation
       if (await ensemble.isUnharmed()) return result
       throw new Error(`harmed by\n${result.transcript.join('\n')}`)
     }
-    return runRandomPrograms({ ...visit, run }, { seed, milliseconds: 60_000 })
+    return runRandomPrograms({ ...runner, run }, { seed, milliseconds: 60_000 })
   })
   t.is(outcome, 'passed')
   t.true(await ensemble.survivesRestart())

@@ -24,6 +24,22 @@ const commands = [
       'run/run-plan.ts',
     ],
   },
+  {
+    command: 'src/cli/conform',
+    library: 'src/conform',
+    modules: [
+      'all/plan-suites.ts',
+      'suite/baseline/index.ts',
+      'suite/conform.ts',
+      'suite/oracle/variant-spec.ts',
+      'suite/report/build-report.ts',
+      'suite/report/formats.ts',
+      'suite/result.ts',
+      'suite/run/index.ts',
+      'suite/select-cases.ts',
+      'suite/target/index.ts',
+    ],
+  },
 ]
 
 for (const { command, modules } of commands)

@@ -86,6 +86,7 @@ export const layers = [
   'src/conform/peer',
   'src/conform/client',
   'src/conform/real',
+  'src/conform/all',
   'src/site/io',
   'src/site/animation',
   'src/site/run',

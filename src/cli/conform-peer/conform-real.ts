@@ -1,15 +1,15 @@
 /** `zoospec conform peer --real N`: runs counterexamples of the checker on an ensemble of the user's servers. */
 import { existsSync, readdirSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { basename } from 'node:path'
 import { readSpecEdition } from '../../base/io/read-rules.js'
-import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
-import { spaceOf } from '../../check/io/requested-space.js'
-import type { Counterexample } from '../../check/model/counterexample.js'
-import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
-import { type ScenarioOutcome, runScenario } from '../../conform/real/io/run-scenario.js'
-import { scenarioResult } from '../../conform/real/io/scenario-result.js'
+import type { ScenarioOutcome } from '../../conform/real/io/run-scenario.js'
+import {
+  readScenario,
+  readShippedScenarios,
+  runUntilBroken,
+  type ScenarioFile,
+} from '../../conform/real/io/scenario-files.js'
 import { currentEdition } from '../../conform/suite/baseline/load-baseline.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf } from '../../conform/suite/report/report.js'
@@ -20,18 +20,12 @@ import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
-import { compared, validateOrRecord, writeReportFiles } from '../conform/write-report.js'
+import { compared } from '../../conform/suite/report/build-report.js'
+import { validateOrRecord, writeReportFiles } from '../conform/write-report.js'
 import { type Output, progress } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 import type { PeerFlags } from './conform-peer-syntax.js'
 import { formatChanges } from '../../conform/suite/report/format-changes.js'
-
-const root = fileURLToPath(new URL('../../../../', import.meta.url))
-
-interface ScenarioFile {
-  readonly file: string
-  readonly scenario: Counterexample
-}
 
 /** @returns the exit code: 1 if the servers violate a rule that is neither waived nor known, else 0. Throws `UnusableTarget` if they can't be started */
 export async function conformReal(servers: number, flags: PeerFlags, output: Output): Promise<number> {
@@ -99,28 +93,9 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   return failUnlessWritten(exitCodeOf(report), isWritten)
 }
 
-/** Runs a scenario up to `tries` times. Returns the run that violates a rule, or else the one that matched the most steps. */
-export async function runUntilBroken(
-  { file, scenario }: ScenarioFile,
-  tries: number,
-  options: Parameters<typeof runScenario>[2],
-): Promise<{ readonly outcome: ScenarioOutcome; readonly result: Result }> {
-  const began = performance.now()
-  const { plain } = await spaceOf(scenario.request)
-  const run = () => onOtherPorts(() => runScenario(scenario, plain, options))
-  let outcome = await run()
-  for (let left = tries - 1; left > 0 && outcome.broken === null; left--) {
-    const again = await run()
-    const inAnyRun = (key: 'exited' | 'restarted') => [...new Set([...outcome[key], ...again[key]])]
-    const chosen = again.broken !== null || again.matched > outcome.matched ? again : outcome
-    outcome = { ...chosen, exited: inAnyRun('exited'), restarted: inAnyRun('restarted') }
-  }
-  return { outcome, result: scenarioResult(file, outcome, (performance.now() - began) / 1000) }
-}
-
 function scenariosFor(servers: number, file: string | undefined): ScenarioFile[] {
   if (file === undefined) return shippedScenarios(servers)
-  const scenario = located(file)
+  const scenario = readScenario(file)
   const needed = scenario.processes.length
   if (needed === servers) return [{ file, scenario }]
   throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`)
@@ -128,27 +103,13 @@ function scenariosFor(servers: number, file: string | undefined): ScenarioFile[]
 
 /** The scenarios that are run without `--scenario`. */
 export function shippedScenarios(servers: number): ScenarioFile[] {
-  const folder = join(root, 'docs/findings')
-  const paths = readdirSync(folder).map((name) => join(folder, name))
-  const all = paths.map((path) => ({ file: relative(root, path), scenario: located(path) }))
-  const playable = all.filter(({ scenario }) => isPlayable(scenario.request))
+  const playable = readShippedScenarios()
   const found = playable.filter(({ scenario }) => scenario.processes.length === servers)
   if (found.length > 0) return found
   const sizes = [...new Set(playable.map(({ scenario }) => scenario.processes.length))].sort((a, b) => a - b)
   throw new UsageError(
     `docs/findings/ has no scenario for ${servers} servers; expected --real ${sizes.join(' or ')}, or --scenario FILE`,
   )
-}
-
-/** Real processes rarely reach the disks of `ensemble` scenarios without a variant, and `composed` ones need a slow disk. */
-function isPlayable({ model, variant }: Counterexample['request']): boolean {
-  return model === 'broadcast' || (model === 'ensemble' && variant !== undefined)
-}
-
-/** Reads a scenario, and resolves the files that it names from the working directory or zoospec's own folder. */
-function located(file: string): Counterexample {
-  const read = readCounterexampleFile(file)
-  return { ...read, request: locateRequest(read.request, ['.', root]) }
 }
 
 function printOutcome(

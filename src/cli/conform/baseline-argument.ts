@@ -3,16 +3,18 @@ import { existsSync, readFileSync } from 'node:fs'
 import { decodeText } from '../../base/text/decode-text.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import {
+  Baseline,
   type BaselineFile,
+  currentEdition,
   emptyFile,
   type Entry,
   formatBaselineFile,
+  isJson,
   keyOf,
+  loadBaseline,
   UnusableBaseline,
-} from '../../conform/suite/baseline/baseline-file.js'
-import { Baseline, type ComparedRun } from '../../conform/suite/baseline/baseline.js'
-import { currentEdition, isJson, loadBaseline } from '../../conform/suite/baseline/load-baseline.js'
-import { suitesOf } from '../../conform/suite/report/problems.js'
+} from '../../conform/suite/baseline/index.js'
+import { prepareComparison, type Run } from '../../conform/suite/report/build-report.js'
 import { idOf, type Suite } from '../../conform/suite/result.js'
 import { checkWritable, writeOrReport } from '../arguments/output-files.js'
 import type { Output } from '../terminal/output.js'
@@ -73,11 +75,11 @@ function readBaseline(file: string, selection: Selection, isUpdated: boolean): B
 export function updateBaseline(
   file: string,
   old: Baseline,
-  run: ComparedRun,
-  variant: string | undefined,
+  given: Run,
   output: Output,
 ): Baseline | undefined {
-  const header = suitesOf(run.results).flatMap((suite): Entry[] => [
+  const [run, variant] = [prepareComparison(given), given.variant?.id]
+  const header = [...new Set(run.results.map(({ suite }) => suite!))].flatMap((suite): Entry[] => [
     { suite, kind: 'edition', name: '', value: `${currentEdition}` },
     ...(variant === undefined ? [] : [{ suite, kind: 'variant' as const, name: '', value: variant }]),
   ])

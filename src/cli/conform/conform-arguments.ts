@@ -1,20 +1,18 @@
 /** The command line of `zoospec conform`. Throws `UsageError`. */
-import { readFileSync } from 'node:fs'
-import { decodeText } from '../../base/text/decode-text.js'
-import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
-import { passesConfig } from '../../conform/io/launched-target.js'
-import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
-import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
-import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
-import type { Case } from '../../conform/suite/case.js'
-import { isCore } from '../../conform/suite/core-cases.js'
-import { readCases } from '../../conform/suite/io/read-cases.js'
-import { isQuick } from '../../conform/suite/quick-cases.js'
-import type { SuiteOptions } from '../../conform/suite/run-suite.js'
-import { type StatedSettings, configuredKeys } from '../../conform/suite/target/configured.js'
-import { releases } from '../../conform/suite/target/releases.js'
-import { type Address, type Feature, features, serverActions } from '../../conform/suite/target/target.js'
-import type { Waivers } from '../../conform/suite/verdict.js'
+import { defaultAtOnce, type SuiteOptions, type TargetRun } from '../../conform/suite/run/index.js'
+import { chooseCases, type ChosenCases } from '../../conform/suite/select-cases.js'
+import {
+  type Address,
+  commandedTarget,
+  configuredKeys,
+  defaultReplyTimeout,
+  type Feature,
+  features,
+  namesServer,
+  releases,
+  serverActions,
+  type StatedSettings,
+} from '../../conform/suite/target/index.js'
 import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
@@ -22,8 +20,7 @@ import { requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
 import { ensembleProvider } from '../../server/config/settings/server-settings.js'
-import { includesText, selectByName, selectsCombinations } from './only-argument.js'
-import { timingCases } from '../../conform/suite/oracle/early-answers.js'
+import { refuseWrongSelection } from './only-argument.js'
 
 const execFlags = serverActions.map((action) => `exec-${action}` as const)
 const launchesItself = '--launch starts the server itself: omit HOST:PORT and --compare'
@@ -105,7 +102,7 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is
     }),
     'at-once': flag.whole('N', 'how many cases run concurrently, each with up to three connections', {
       max: 9999,
-      default: 12,
+      default: defaultAtOnce,
     }),
     destructive: flag.toggle(
       'also run cases that may stop the server, or change znodes that are not their own',
@@ -174,21 +171,8 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is
 
 type Flags = Values<typeof syntax.flags>
 
-export interface ConformArguments {
-  /** Several addresses are one ensemble; empty where `launch` starts the servers. */
-  readonly addresses: readonly Address[]
-  /** Lines of zoo.cfg for the started servers. */
-  readonly lines: readonly string[]
-  /** How many servers `launch` starts. */
-  readonly servers: number
-  /** Empty with `--all`, which selects among the cases of all suites. */
-  readonly cases: readonly Case[]
-  /** The suite's other cases, without combinations: no class needs them, and they take seconds to write. */
-  readonly unselected: readonly Case[]
-  readonly options: SuiteOptions
-  readonly waivers: Waivers
-  /** Duration of random programs; 0 runs none. */
-  readonly random: { readonly seed: number; readonly milliseconds: number }
+/** It has no cases with `--all`, which selects among those of all suites. */
+export interface ConformArguments extends TargetRun, ChosenCases {
   readonly flags: Flags
   readonly args: readonly string[]
 }
@@ -196,7 +180,8 @@ export interface ConformArguments {
 /** Generating the cases takes seconds. Throws `UsageError` if the flags select none. */
 export function withCases(parsed: ConformArguments): ConformArguments {
   const { flags, addresses } = parsed
-  return flags.all ? parsed : { ...parsed, ...chooseCases(flags, Math.max(addresses.length, flags.servers)) }
+  const servers = Math.max(addresses.length, flags.servers)
+  return flags.all ? parsed : { ...parsed, ...refuseWrongSelection(() => chooseCases(flags, servers)) }
 }
 
 export function parseWithoutCases(args: readonly string[]): ConformArguments {
@@ -208,6 +193,10 @@ export function parseWithoutCases(args: readonly string[]): ConformArguments {
   if (launch !== undefined) requireShell('conform --launch')
   const addresses = positional.flatMap(readAddresses)
   const { configured = {}, lines = [] } = flags.configured ?? {}
+  // A run that may become a baseline repeats the races, so that it has the failures which a later run meets by chance.
+  const isRecording =
+    flags.update ||
+    (flags.baseline.length === 0 && flags.compare === undefined && (flags.quick || flags.repeat > 1))
   return {
     addresses,
     lines,
@@ -222,9 +211,13 @@ export function parseWithoutCases(args: readonly string[]): ConformArguments {
       ...controlOf(flags, addresses),
       replyTimeout: 1000 * flags['reply-timeout'],
       atOnce: flags['at-once'],
+      repeat: flags.repeat,
+      races: isRecording ? 10 : 1,
     },
     waivers: waiversOf(flags.waive),
     random: { seed, milliseconds: 60_000 * minutes },
+    isOfEssential: flags.class !== undefined,
+    isUpdating: flags.update,
     flags,
     args,
   }
@@ -255,66 +248,6 @@ function readFeatures(given: string): readonly Feature[] {
   throw new UsageError(
     `--without has "${wrong}"; expected one or more of ${Object.keys(features).join(', ')}`,
   )
-}
-
-/** The cases that `--case`, `--quick`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
-function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cases' | 'unselected'> {
-  const { case: file, quick, level } = flags
-  const builtIn = readCases()
-  const delay = flags['fsync-delay']
-  const timed = delay === undefined ? undefined : timingCases(delay)
-  const all =
-    file !== undefined ? ownCases(file) : (timed ?? [...builtIn, ...combinationsFor(flags, servers)])
-  const cases = selected(
-    all.filter((each) => (!quick || isQuick(each)) && (level === undefined || isCore(each))),
-    flags,
-  )
-  return { cases, unselected: builtIn.filter((each) => !cases.includes(each)) }
-}
-
-export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
-  isEnsemble: servers > 1,
-  isConfigurable: launch !== undefined && passesConfig(launch),
-})
-
-/** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
-export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
-  const { only, quick, level, compare } = flags
-  const isWanted =
-    !quick && (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
-  return isWanted ? pairCases(targetKind(flags, servers)) : []
-}
-
-type CaseHeading = Pick<Case, 'name' | 'rules'>
-
-/** Applies `--only` and `--except`. Throws `UsageError`. */
-export function selected<Each extends CaseHeading>(
-  all: readonly Each[],
-  { only, except }: Flags,
-): readonly Each[] {
-  const named = selectByName(all, only)
-  const unknown = except.find((text) => !named.some((each) => isNamed(each, text)))
-  if (unknown !== undefined) throw new UsageError(`--except "${unknown}" matches no case`)
-  const remaining = named.filter((each) => !except.some((text) => isNamed(each, text)))
-  if (remaining.length === 0 && except.length > 0)
-    throw new UsageError(`--except "${except.join('", "')}" excludes all cases`)
-  return remaining
-}
-
-/** A rule's id has to match completely, other text only a part of the name. */
-function isNamed({ name, rules }: CaseHeading, text: string): boolean {
-  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : includesText(name, text)
-}
-
-function ownCases(file: string): readonly Case[] {
-  try {
-    const cases = parseProgram(decodeText(readFileSync(file)), file)
-    if (cases.length > 0) return cases
-  } catch (error) {
-    if (error instanceof CaseFileError) throw new UsageError(error.message)
-    throw new UsageError(`--case: ${(error as Error).message}`)
-  }
-  throw new UsageError(`--case: ${file} has no case; expected lines such as "a: create /x"`)
 }
 
 interface ConfiguredArgument {

@@ -1,24 +1,35 @@
 /** `zoospec conform`: reports which rules a server violates. */
 import { Console } from 'node:console'
-import { passesConfig } from '../../conform/io/launched-target.js'
-import { UnusableTarget } from '../../conform/io/unusable-target.js'
-import { classOfCase } from '../../conform/suite/case-class.js'
-import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
-import { leftOutByQuick } from '../../conform/suite/quick-cases.js'
-import type { Baseline } from '../../conform/suite/baseline/baseline.js'
-import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
+import type { Baseline } from '../../conform/suite/baseline/index.js'
+import { summarizeVariant } from '../../conform/suite/report/formats.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
-import { RunningCases } from '../../conform/suite/running-cases.js'
-import { type Address, nameOf, type SpareTarget } from '../../conform/suite/target/target.js'
-import { Interrupted, openFirstSession } from '../../conform/suite/visit-target.js'
+import {
+  compareRuns,
+  describeResult,
+  Interrupted,
+  type Listeners,
+  openFirstSession,
+  planSpares,
+  RunningCases,
+  runOnTarget,
+  runSuite,
+  type SuiteRun,
+  withLaunched,
+} from '../../conform/suite/run/index.js'
+import {
+  type Address,
+  nameOf,
+  passesConfig,
+  type SpareTarget,
+  UnusableTarget,
+} from '../../conform/suite/target/index.js'
+import { withProgressLines } from '../terminal/progress-lines.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { baselineOf } from './baseline-argument.js'
-import { withCaseProgress } from './case-progress.js'
+import { failurePrinter, withCaseProgress } from './case-progress.js'
 import { type ConformArguments, parseWithoutCases, withCases } from './conform-arguments.js'
 import { describeUnselected } from './only-argument.js'
-import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
 
 export { syntax } from './conform-arguments.js'
@@ -57,7 +68,7 @@ export async function conformWith(
     const test = (target: ConformArguments) => report(target, loadBaseline(target), output)
     return await (launch === undefined
       ? withServer(parsed, test)
-      : withLaunched(withCases(parsed), launch, output, test))
+      : withLaunched(withCases(parsed), launch, (line, work) => withProgressLines(output, line, work), test))
   } catch (error) {
     if (error instanceof Interrupted) {
       progress(output, '')
@@ -108,8 +119,7 @@ async function report(
     parsed,
     baseline,
     output,
-    (listeners) =>
-      runOnTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }, planSpares(parsed)),
+    (listeners) => runOnTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }, sparesFor(parsed)),
   )
   progress(output, '')
   if (isPartial) output.aside.write('interrupted: the report covers the cases played so far\n')
@@ -122,12 +132,12 @@ async function report(
       ...common,
       args: parsed.args,
       unselected: describeUnselected(
-        parsed.unselected.map((each) => classOfCase(each)),
+        parsed.unselected,
         { ...flags, class: undefined }, // it leaves out only suites of --all
       ),
-      leftOut: flags.quick ? leftOutByQuick : undefined,
+      leftOut: parsed.leftOut,
       without: flags.without,
-      isOfEssential: flags.class !== undefined,
+      isOfEssential: parsed.isOfEssential,
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
       repeats,
@@ -144,12 +154,10 @@ async function report(
 }
 
 /** The cases of an ensemble mostly wait for elections and timeouts, so two more ensembles share them, as with `--all`. */
-function planSpares(parsed: ConformArguments): readonly SpareTarget[] {
+function sparesFor(parsed: ConformArguments): readonly SpareTarget[] {
   const { launch, class: name } = parsed.flags
   if (name === undefined || launch === undefined || parsed.servers === 1 || !passesConfig(launch)) return []
-  const spare: SpareTarget = (work) =>
-    withLaunched(parsed, launch, undefined, ({ addresses, options }) => work(addresses, options.control!))
-  return [spare, spare]
+  return planSpares(parsed, launch, 2)
 }
 
 /** Prints the differences between two servers. The exit code is 1 if there are any. */
@@ -187,8 +195,8 @@ function withProgress<T>(
   output: Output,
   run: (listeners: Listeners) => Promise<T>,
 ): Promise<T> {
-  const { cases, waivers, flags } = parsed
-  const printFailure = failurePrinter(output, flags, { suite: suiteOf(parsed), waivers, baseline })
+  const { cases, flags } = parsed
+  const printFailure = failurePrinter(output, flags, { ...parsed, suite: suiteOf(parsed), baseline })
   let [done, programs] = [0, 0]
   const count = () =>
     programs === 0

@@ -4,9 +4,9 @@ import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { findRoot, rules } from '../../base/io/read-rules.js'
 import { decodeText, hasInvalidBytes, invalidBytes } from '../../base/text/decode-text.js'
 import { suites, titleOf } from '../../conform/suite/result.js'
-import type { Waivers } from '../../conform/suite/verdict.js'
+import type { Waivers } from '../../conform/suite/conform.js'
 import { UsageError } from '../usage.js'
-import { findCurrentName, findCurrentTitles } from '../../conform/suite/baseline/earlier-titles.js'
+import { findCurrentName, findCurrentTitles } from '../../conform/suite/baseline/index.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
 export function waiversOf(files: string | readonly string[] = []): Waivers {

@@ -1,21 +1,13 @@
-/** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
-import { hidesEssential, markOtherClasses } from '../../conform/suite/essential-run.js'
-import type { Baseline, ComparedRun } from '../../conform/suite/baseline/baseline.js'
-import { findStatuses } from '../../conform/suite/report/case-counts.js'
-import { scoreClasses } from '../../conform/suite/report/class-scores.js'
-import { htmlReport } from '../../conform/suite/report/html-report.js'
-import { jsonReport } from '../../conform/suite/report/json-report.js'
-import { junitReport } from '../../conform/suite/report/junit-report.js'
-import { adviseNextRun } from '../../conform/suite/report/lost-server.js'
-import { findNotTested } from '../../conform/suite/report/not-tested.js'
-import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
-import { countPairs } from '../../conform/suite/report/pair-coverage.js'
-import { tapReport } from '../../conform/suite/report/tap-report.js'
-import { formatReport } from '../../conform/suite/report/terminal-report.js'
-import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
-import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
-import { findingsOf, type Result, type Suite } from '../../conform/suite/result.js'
-import { isWorse, shareWaivers, verdictOf, withWorstFirst } from '../../conform/suite/verdict.js'
+/** Writes a run's report to the terminal and to the files that the flags name. */
+import { buildReport, type Run } from '../../conform/suite/report/build-report.js'
+import {
+  adviseNextRun,
+  exitCodeOf,
+  fileFormats,
+  formatForTerminal,
+  formatJson,
+  type Report,
+} from '../../conform/suite/report/formats.js'
 import * as flag from '../arguments/flag.js'
 import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
@@ -52,113 +44,22 @@ export const reportFlags = {
 
 export type ReportFlags = Values<typeof reportFlags>
 
-/** A run before it is validated. */
-export interface Run extends Pick<
-  Report,
-  | 'subject'
-  | 'args'
-  | 'target'
-  | 'variant'
-  | 'behaviours'
-  | 'results'
-  | 'unselected'
-  | 'leftOut'
-  | 'without'
-  | 'waivers'
-  | 'seconds'
-  | 'isPartial'
-  | 'outages'
-  | 'repeats'
-> {
-  /** The suite of all results; undefined if each names its own. */
-  readonly suite?: Suite
-  readonly baseline?: Baseline | undefined
-  /** Whether the user asks if the server is Essential. Other classes then don't count. */
-  readonly isOfEssential?: boolean
-}
-
-type RunResults = Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline' | 'isOfEssential'>
-
-/** The results with their suite, their class and their waivers. */
-function classify({ suite, results, waivers, isOfEssential }: RunResults): readonly Result[] {
-  const inSuite = suite === undefined ? results : results.map((each) => ({ ...each, suite }))
-  return shareWaivers(isOfEssential === true ? inSuite.map(markOtherClasses) : inSuite, waivers)
-}
-
-/** The results with their suite, and their standing against the baseline. */
-export function compared(run: RunResults): readonly Result[] {
-  const { baseline, waivers } = run
-  const results = classify(run)
-  return (baseline?.compare({ results, waivers }).results.slice(0, results.length) ?? results).map((each) =>
-    withWorstFirst(each, waivers),
-  )
-}
-
-const prepareComparison = (run: Run): ComparedRun => ({
-  ...run,
-  results: classify(run),
-  isComplete: run.isPartial !== true && run.unselected?.isNarrowed !== true,
-})
-
-export function validateRun(run: Run): Report {
-  const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
-  const comparison = baseline?.compare(prepareComparison(run))
-  const results = (comparison?.results ?? classify(run)).map((each) => withWorstFirst(each, waivers))
-  const cases = results.slice(0, run.results.length)
-  const isIncomplete =
-    isPartial ||
-    (variant !== undefined && isUnexercised(variant)) ||
-    cases.flatMap(findingsOf).some((each) => hidesEssential(each, waivers))
-  let verdict: Report['verdict'] = verdictOf(results, waivers)
-  if (verdict !== 'not conformant' && results.flatMap(findingsOf).some(isWorse))
-    verdict = 'worse than the baseline'
-  // The cases that were not run might have failed.
-  else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
-  const report: Report = {
-    subject,
-    args: run.args,
-    unselected: run.unselected,
-    leftOut: run.leftOut,
-    without: run.without,
-    target,
-    variant,
-    behaviours,
-    results,
-    waivers,
-    seconds,
-    verdict,
-    isPartial,
-    outages: run.outages,
-    notTested: findNotTested(cases),
-    pairs: countPairs(cases),
-    repeats: run.repeats,
-    ...(comparison && { fixed: comparison.fixed }),
-    ...(results.some(({ deviation }) => deviation) && { findings: readFindings() }),
-  }
-  const counted = { ...report, statuses: findStatuses(report) }
-  return { ...counted, classes: scoreClasses(counted) }
-}
-
 /** With `--update`, writes the baseline first, and compares the run with that. A run that ended early records nothing. */
 export function validateOrRecord(run: Run, flags: ReportFlags, output: Output): Report {
-  if (!flags.update) return validateRun(run)
+  const build = (of: Run) => buildReport(of, readFindings)
+  if (!flags.update) return build(run)
   const [file] = flags.baseline as [string]
   const hasResults = run.isPartial !== true && run.results.some(({ outcome }) => outcome !== 'skipped')
   if (!hasResults) output.aside.write(`${file} is not written, because the run is incomplete\n`)
-  const baseline =
-    hasResults && updateBaseline(file, run.baseline!, prepareComparison(run), run.variant?.id, output)
-  return baseline ? validateRun({ ...run, baseline }) : { ...validateRun(run), verdict: 'incomplete' }
+  const baseline = hasResults && updateBaseline(file, run.baseline!, run, output)
+  return baseline ? build({ ...run, baseline }) : { ...build(run), verdict: 'incomplete' }
 }
 
 /** @returns whether all were written */
 export function writeReportFiles(report: Report, flags: ReportFlags, output: Output): boolean {
-  const formats = { junit: junitReport, tap: tapReport, html: htmlReport }
   const written = (['junit', 'tap', 'html'] as const).map((name) => {
     const file = flags[name]
-    return (
-      file === undefined ||
-      writeOrReport(file, formats[name](withSuitesInFiles(withholdDetails(report))), output)
-    )
+    return file === undefined || writeOrReport(file, fileFormats[name](report), output)
   })
   return !written.includes(false)
 }
@@ -167,18 +68,8 @@ export function writeReportFiles(report: Report, flags: ReportFlags, output: Out
 export function printReport(run: Run, flags: ReportFlags, output: Output): number {
   const report = validateOrRecord(run, flags, output)
   const isWritten = writeReportFiles(report, flags, output)
-  if (flags.json) output.write(jsonReport(withholdDetails(report)))
-  else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))
+  if (flags.json) output.write(formatJson(report))
+  else output.write(formatForTerminal(report, output.look, flags.details))
   for (const line of flags.json ? adviseNextRun(report) : []) output.aside.write(`${line}\n`)
   return failUnlessWritten(exitCodeOf(report), isWritten)
-}
-
-/** Two suites run the same files of cases, so a report of several names the suite before the file. */
-function withSuitesInFiles(report: Report): Report {
-  if (new Set(report.results.map(({ suite }) => suite)).size < 2) return report
-  const placed = (each: Result) => ({
-    ...each,
-    case: { ...each.case, file: `${each.suite!}: ${each.case.file}` },
-  })
-  return { ...report, results: report.results.map(placed) }
 }

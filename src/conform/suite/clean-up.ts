@@ -1,18 +1,18 @@
-/** The teardown after a case in `case-round.ts`: deletes the case's znodes, and checks that the servers still accept writes. */
+/** The teardown after a case in `run-once.ts`: deletes the case's znodes, and checks that the servers still accept writes. */
 import { type Case, serverActionsOf } from './case.js'
 import type { Deviation } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'
 import type { SuiteRoot } from './suite-root.js'
-import type { Outages } from './target/outages.js'
+import type { Supervisor } from './run/supervisor.js'
 import { outage, type TargetServers } from './target/target-servers.js'
-import type { VisitOptions } from './visit-options.js'
+import type { TargetOptions } from './run/options.js'
 import { succeeds } from './with-limit.js'
 
 interface Parts {
-  readonly control: VisitOptions['control']
+  readonly control: TargetOptions['control']
   readonly servers: TargetServers
   readonly suiteRoot: SuiteRoot
-  readonly outages: Outages
+  readonly supervisor: Supervisor
 }
 
 /**
@@ -22,7 +22,7 @@ interface Parts {
  * diagnose
  */
 export async function cleanUp(
-  { control, servers, suiteRoot, outages }: Parts,
+  { control, servers, suiteRoot, supervisor }: Parts,
   each: Case,
   paths: readonly string[],
   { isBroken, isLast }: { readonly isBroken: boolean; readonly isLast: boolean },
@@ -33,7 +33,7 @@ export async function cleanUp(
   try {
     if (isStopping) servers.configure([])
     if (canRenew && isBroken) {
-      if (servers.hasOneExited) outages.record(outage('down'))
+      if (servers.hasOneExited) supervisor.record(outage('down'))
       await servers.renew()
     } else {
       if (isStopping) await servers.restore()
@@ -48,8 +48,8 @@ export async function cleanUp(
     const isBack = canRenew && (await succeeds(servers.renew()))
     const why = `the server no longer serves: ${(error as Error).message}`
     const code = `does-not-serve ${codeOf(error)}`
-    outages.record({ code, text: 'stopped serving', isPermanent: !isBack })
-    if (!isBack) outages.lost = { code, text: why, isPermanent: true }
+    supervisor.record({ code, text: 'stopped serving', isPermanent: !isBack })
+    if (!isBack) supervisor.lost = { code, text: why, isPermanent: true }
     return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
   }
 }

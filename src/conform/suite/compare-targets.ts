@@ -1,6 +1,6 @@
 /** Differential testing for `zoospec conform`: lists the cases that only one of two servers passes, or that they fail differently. */
 import type { Result } from './result.js'
-import type { SuiteRun } from './run-suite.js'
+import type { SuiteRun } from './run/suite-results.js'
 
 interface Difference {
   readonly name: string

@@ -4,13 +4,15 @@
  */
 import type { Case } from './case.js'
 import { readCases } from './io/read-cases.js'
-import { runSuite, type SuiteOptions, type SuiteRun } from './run-suite.js'
+import type { SuiteOptions } from './run/options.js'
+import { runSuite } from './run/run-suite.js'
+import type { SuiteRun } from './run/suite-results.js'
 import type { Address } from './target/target.js'
 import { shareWaivers, type Verdict, verdictOf, type Waivers } from './verdict.js'
 
 export { readCases, type Case, type SuiteOptions, type SuiteRun }
 export { parseCases } from './case-file.js'
-export { Interrupted } from './visit-target.js'
+export { Interrupted } from './run/open-target.js'
 export type { Result } from './result.js'
 export type { Skip } from './skip.js'
 export type { Deviation } from './oracle/deviation.js'

@@ -1,4 +1,4 @@
-/** Merges several runs of the same cases, for `--repeat` and for the rounds of a race. */
+/** Merges several runs of the same cases, for `--repeat` and for races. */
 import { findingsOf, joinFindings, type Result } from './result.js'
 
 /** Runs cases several times, and merges each one's results. */
@@ -15,10 +15,10 @@ export async function repeatCases(
 export const mergeRepeats = (runs: readonly (readonly Result[])[]): readonly Result[] =>
   runs.length === 1
     ? runs[0]!
-    : [...Map.groupBy(runs.flat(), (each) => each.case.name).values()].map(mergeRounds)
+    : [...Map.groupBy(runs.flat(), (each) => each.case.name).values()].map(mergeResults)
 
 /** One result with all failures of a case. It is intermittent if the case has passed only at times. */
-export function mergeRounds(results: readonly Result[]): Result {
+export function mergeResults(results: readonly Result[]): Result {
   const failures = results.flatMap(findingsOf).filter(({ deviation }) => deviation !== undefined)
   const passed = results.find(({ outcome }) => outcome === 'passed')
   const merged =

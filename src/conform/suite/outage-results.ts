@@ -8,7 +8,7 @@ import { codeOf } from './oracle/failure-code.js'
 import { findingsOf, type Result, skipped } from './result.js'
 import type { Failure } from './target/target-servers.js'
 import { failedProbe, isProbe } from './target/failed-probe.js'
-import type { Outage } from './target/outages.js'
+import type { Outage } from './run/supervisor.js'
 import { notReached } from './skip.js'
 
 /** WIRE-44: the server is lost, and no single case is known to be the reason. */

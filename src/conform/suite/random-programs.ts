@@ -10,7 +10,6 @@ import { findingsOf, joinFindings, type Result } from './result.js'
 import { runProperty } from './run-property.js'
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
-import type { Visit } from './visit-target.js'
 import { isConventional } from './write-guard.js'
 import { arbitraryRequest } from './generated/arbitrary-request.js'
 import { formatRequest } from '../../compare/traces/format-request.js'
@@ -73,6 +72,11 @@ async function programsFor(
   return fc.oneof({ weight: 4, arbitrary: mixed }, { weight: 1, arbitrary: pending })
 }
 
+export interface ProgramRunner {
+  readonly target: Target
+  readonly run: (program: Case) => Promise<Result>
+}
+
 export interface RandomOptions {
   readonly seed: number
   readonly milliseconds: number
@@ -88,7 +92,7 @@ export interface RandomOptions {
 
 /** Runs programs until the time is up or one breaks a rule: the result of the shortest that does, or of all together. */
 export async function runRandomPrograms(
-  { target, run }: Visit,
+  { target, run }: ProgramRunner,
   { seed, milliseconds, destructive = false, waivers = new Map(), isKnown, ended }: RandomOptions,
 ): Promise<Result> {
   const began = performance.now()

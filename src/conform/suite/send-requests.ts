@@ -1,4 +1,4 @@
-/** Sends one step's concurrent requests for `run-case.ts`, linearizes them by their replies' zxids, and applies them to the spec in that order. */
+/** Sends one step's concurrent requests for `run-steps.ts`, linearizes them by their replies' zxids, and applies them to the spec in that order. */
 import type { Reply } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'

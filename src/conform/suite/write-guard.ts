@@ -1,5 +1,5 @@
 /**
- * Protects a live server: `cases-on-target.ts` skips a case that would write outside the suite's znode, or use an operation unlike a client library. The guard
+ * Protects a live server: `run-once.ts` skips a case that would write outside the suite's znode, or use an operation unlike a client library. The guard
  * parses outgoing bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
  */
 import type { Asked } from '../../../spec/service/service-events.js'

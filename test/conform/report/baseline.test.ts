@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { currentEdition } from '../../../src/conform/suite/baseline/load-baseline.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { mergeRounds } from '../../../src/conform/suite/merge-repeats.js'
+import { mergeResults } from '../../../src/conform/suite/merge-repeats.js'
 import { lostServer } from '../../../src/conform/suite/outage-results.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { interrupted, mayHarm, notOffered, notReached } from '../../../src/conform/suite/skip.js'
@@ -20,7 +20,7 @@ const lacking = { ...isSkipped(must, notOffered(['multi'])), case: ofMulti! }
 const crashes = fails(must, 'it is down', { rule: 'WIRE-44' })
 const lost = { ...lostServer(outage('down')), suspects: [crashes.case] }
 const unreached = isSkipped(must, notReached('the server went down'))
-const flaky = mergeRounds([passes(must), fails(must)])
+const flaky = mergeResults([passes(must), fails(must)])
 const selected = { unselected: { classes: ['Peer'], remedy: 'omit --only', isNarrowed: true } } as const
 
 for (const [title, before, now, code, shown] of [

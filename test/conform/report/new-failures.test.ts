@@ -3,7 +3,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
 import { temporaryFile } from '../../support/folders.js'
 import { runConform } from '../suite/run-conform.js'

@@ -2,11 +2,11 @@
 import test, { type ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
 import { conformArguments } from '../../support/conform-cases.js'
-import { runOnTarget } from '../../../src/cli/conform/run-on-target.js'
+import { runOnTarget } from '../../../src/conform/suite/run/run-on-target.js'
 import { type Case, hasCommand, hasRace } from '../../../src/conform/suite/case.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import type * as Embedded from '../../../src/server/io/embedded-server.js'
 import { importMutated } from '../../../tools/mutants/import-mutated.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
@@ -28,12 +28,12 @@ async function startMutant(t: ExecutionContext, id: string) {
   const server = await startServer({ config: { maxClientCnxns: 0 } })
   t.teardown(() => server.stop())
   const { port } = server
-  const run = async (cases: readonly Case[], raceRounds = 1) =>
+  const run = async (cases: readonly Case[], races = 1) =>
     (
       await runSuite({ host: '127.0.0.1', port }, cases, {
         replyTimeout: 60_000,
         destructive: true,
-        raceRounds,
+        races,
       })
     ).results
   return { port, run }

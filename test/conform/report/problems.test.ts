@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { validateRun, type Run } from '../../../src/cli/conform/write-report.js'
+import { buildReport, type Run } from '../../../src/conform/suite/report/build-report.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 import { findProblems } from '../../../src/conform/suite/report/problems.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
@@ -64,7 +64,10 @@ test('a problem names its suites and its related symptoms', (t) => {
     { ...failure('TREE-38', 'wrong-error create Ok NodeExists'), suite: 'server' },
     { ...failure('TREE-38', 'wrong-error create2 Ok NodeExists'), suite: 'ensemble' },
   ] as const
-  const run = validateRun({ subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 })
+  const run = buildReport(
+    { subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 },
+    () => new Map(),
+  )
   const text = (details: boolean) => formatReport(run, { width: 100, paint: noPaint }, details)
   t.regex(text(false), /^not conformant: .* \(TREE-38\)\. 2 of 2 cases affected\n/)
   t.regex(text(false), /suites +server, ensemble\n +related +TREE-38, 1 case: /)

@@ -6,7 +6,7 @@ import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { runRandomPrograms } from '../../../src/conform/suite/random-programs.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
 import { startAlteringProxy } from './altering-proxy.js'
@@ -72,8 +72,8 @@ test.serial('a waived deviation is reported and does not fail the run', async (t
 
 test.serial('random programs find the mistake too, and are shortened', async (t) => {
   const address = { host: '127.0.0.1', port: (await broken).port }
-  const result = await visitTarget(address, {}, (visit) =>
-    runRandomPrograms(visit, { seed: 1, milliseconds: 60_000 }),
+  const result = await withTarget(address, {}, (runner) =>
+    runRandomPrograms(runner, { seed: 1, milliseconds: 60_000 }),
   )
   t.is(result.outcome, 'failed')
   t.regex(result.deviation!.why, /NoNode instead of BadVersion/)
@@ -84,8 +84,8 @@ test.serial('random programs find the mistake too, and are shortened', async (t)
 test.serial('random programs continue after a waived deviation', async (t) => {
   const address = { host: '127.0.0.1', port: (await broken).port }
   const waivers = new Map([...rules().keys()].map((rule) => [rule, 'we know']))
-  const result = await visitTarget(address, {}, (visit) =>
-    runRandomPrograms(visit, { seed: 1, milliseconds: 3000, waivers }),
+  const result = await withTarget(address, {}, (runner) =>
+    runRandomPrograms(runner, { seed: 1, milliseconds: 3000, waivers }),
   )
   t.is(result.outcome, 'passed')
 })

@@ -7,7 +7,7 @@ import { ensembleAuthName, superDigest } from '../../../src/conform/suite/target
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { undecided } from './undecided-rules.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
 

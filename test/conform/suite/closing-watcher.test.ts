@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 import test from 'ava'
 import { parseProgram } from '../../../src/conform/suite/case-file.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { eachFrame, framed, Relay } from '../../support/relay.js'
 
@@ -27,7 +27,7 @@ test('SESSION-62: only a later write may be notified after the reply to closeSes
   }
   const relay = await Relay.to(server.port, { answersTo, onServerClose: (client) => void client.end() })
   t.teardown(() => relay.close())
-  await visitTarget(
+  await withTarget(
     { host: '127.0.0.1', port: relay.port },
     { cases: [program!], replyTimeout: 60_000 },
     async ({ run }) => {

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { execCommand } from '../../../src/base/io/server-process.js'
 import { conformArguments } from '../../support/conform-cases.js'
-import { runOnTarget, withLaunched } from '../../../src/cli/conform/run-on-target.js'
+import { runOnTarget, withLaunched } from '../../../src/conform/suite/run/index.js'
 import type { Case } from '../../../src/conform/suite/case.js'
 import { dimensions } from '../../../src/conform/suite/combinations/dimensions.js'
 import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'

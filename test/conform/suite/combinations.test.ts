@@ -19,11 +19,11 @@ import {
   type Value,
 } from '../../../src/conform/suite/combinations/dimensions.js'
 import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { sampleOf, seed } from '../../support/runs.js'
 import { baseline, fails, passes, report } from '../report/runs.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 
 const running = pairCases({ isEnsemble: false, isConfigurable: false })
 
@@ -99,7 +99,7 @@ test.serial(
     const certain = running.filter(
       ({ combination: of }) => of!.operation.failsAt !== undefined && !isCostly(of!),
     )
-    await visitTarget({ host: '127.0.0.1', port: server.port }, { replyTimeout: 60_000 }, async ({ run }) => {
+    await withTarget({ host: '127.0.0.1', port: server.port }, { replyTimeout: 60_000 }, async ({ run }) => {
       for (const each of sampleOf(certain, 12)) {
         const { failure, pending, pendingFrom, operation } = each.combination!
         const { outcome, transcript } = await run(each)
@@ -234,7 +234,7 @@ test('the suite reads its programs before it connects, and does not block the pi
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   await t.throwsAsync(
-    visitTarget({ host: '127.0.0.1', port }, { cases }, async () => {}),
+    withTarget({ host: '127.0.0.1', port }, { cases }, async () => {}),
     { message: /creates no session/ },
   )
   t.deepEqual(events, ['read', 'other work', 'read', 'other work'])

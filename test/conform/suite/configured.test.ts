@@ -3,7 +3,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { type StatedSettings, superDigest } from '../../../src/conform/suite/target/configured.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { cliPath } from '../../support/cli.js'
 import { Members } from '../../support/members.js'

@@ -2,7 +2,7 @@
 import { posix } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { conformArguments } from '../../support/conform-cases.js'
-import { runOnTarget } from '../../../src/cli/conform/run-on-target.js'
+import { runOnTarget } from '../../../src/conform/suite/run/run-on-target.js'
 import { isConventional } from '../../../src/conform/suite/write-guard.js'
 import { defaultMaxBuffer, JuteReader, readRequest, requestNames } from '../../../src/core/wire/index.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'

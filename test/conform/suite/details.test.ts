@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { parseProgram } from '../../../src/conform/suite/case-file.js'
 import { findingsOf, type Result } from '../../../src/conform/suite/result.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
 import { passes, report, waive } from '../report/runs.js'
 

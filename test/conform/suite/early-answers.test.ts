@@ -2,7 +2,7 @@
 // runner: large
 import test from 'ava'
 import { timingCases } from '../../../src/conform/suite/oracle/early-answers.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { OwnMachine } from '../../support/own-machine.js'
 import { runConform } from './run-conform.js'

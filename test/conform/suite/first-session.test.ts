@@ -3,7 +3,8 @@ import { createServer } from 'node:net'
 import test from 'ava'
 import { FirstSession } from '../../../src/conform/suite/first-session.js'
 import { connect } from '../../../src/conform/suite/suite-sessions.js'
-import { openFirstSession, visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
+import { openFirstSession } from '../../../src/conform/suite/run/open-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../../support/relay.js'
 import { listenFor } from '../../support/sockets.js'
@@ -24,14 +25,14 @@ test('a target without sessions gets one connection, and none if a flag names no
   t.is(connections, 1)
 })
 
-test('a visit continues with the first session, so the target sees no further connection', async (t) => {
+test('a runner continues with the first session, so the target sees no further connection', async (t) => {
   const server = await startServer()
   t.teardown(() => server.stop())
   const countConnections = async (isEarly: boolean): Promise<number> => {
     let count = 0
     await using relay = await Relay.to(server.port, { listener: createServer(() => count++) })
     const early = isEarly && { firstSession: await openFirstSession(at(relay.port), {}) }
-    await visitTarget(at(relay.port), { cases: [], ...early }, async () => {})
+    await withTarget(at(relay.port), { cases: [], ...early }, async () => {})
     return count
   }
   t.is(await countConnections(true), await countConnections(false))

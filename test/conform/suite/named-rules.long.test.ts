@@ -3,7 +3,7 @@
 import test from 'ava'
 import { causesOf } from '../../../src/conform/suite/causes.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import type { Release } from '../../../src/conform/suite/target/releases.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
 import { importMutated } from '../../../tools/mutants/import-mutated.js'

@@ -4,7 +4,7 @@ import { treeMachine } from '../../../spec/tree/tree-machine.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { VariantSpec } from '../../../src/conform/suite/oracle/variant-spec.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 

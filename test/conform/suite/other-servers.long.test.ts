@@ -6,8 +6,8 @@ import { isCostly } from '../../../src/conform/suite/combinations/dimensions.js'
 import { runRandomPrograms } from '../../../src/conform/suite/random-programs.js'
 import { findProblems } from '../../../src/conform/suite/report/problems.js'
 import { ranToEnd } from '../../../src/conform/suite/result.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
+import { withTarget } from '../../support/with-target.js'
 import type * as Embedded from '../../../src/server/io/embedded-server.js'
 import { importMutated } from '../../../tools/mutants/import-mutated.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
@@ -69,7 +69,7 @@ test.serial("Keeper's four differences are four problems, which the printed waiv
   t.deepEqual([...new Set(text.match(/(?<=^ +to waive ).*/gm))].sort(), waivers)
   t.is(report(found, waive(t, waivers.join('\n'))).code, 0)
   const random = { seed: 1, milliseconds: 1000, isKnown: () => true }
-  await t.notThrowsAsync(visitTarget(address, options, (visit) => runRandomPrograms(visit, random)))
+  await t.notThrowsAsync(withTarget(address, options, (runner) => runRandomPrograms(runner, random)))
 })
 
 for (const [id, text] of Object.entries(further))

@@ -2,7 +2,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
 import { rotate } from '../../support/skips.js'
 import { report } from '../report/runs.js'
@@ -18,7 +18,7 @@ async function probeWith(t: ExecutionContext, alter: NonNullable<Faults['alter']
   let isProbing = true
   const server = await startFaultyServer({ alter: (frame, op) => (isProbing ? alter(frame, op) : frame) })
   t.teardown(() => server.stop())
-  return visitTarget(
+  return withTarget(
     { host: '127.0.0.1', port: server.port },
     { destructive: true },
     async ({ run, faults, target }) => {

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import type { Case } from '../../../src/conform/suite/case.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { withTarget } from '../../support/with-target.js'
 import { requestNames } from '../../../src/core/wire/index.js'
 import { type Faults, type Operation, startFaultyServer } from '../../support/faulty-server.js'
 
@@ -24,7 +24,7 @@ async function failures(
   }
   const server = await startFaultyServer({ ...faults, alter })
   t.teardown(() => server.stop())
-  return visitTarget({ host: '127.0.0.1', port: server.port }, { destructive: true }, async ({ run }) => {
+  return withTarget({ host: '127.0.0.1', port: server.port }, { destructive: true }, async ({ run }) => {
     active = errors
     const results = await Promise.all(cases.map((each) => run(each)))
     return results.map(({ outcome, deviation }) =>

@@ -14,7 +14,7 @@ import { replicationCases } from '../../../src/conform/suite/replication/replica
 import { ReplicationOracle } from '../../../src/conform/suite/replication/replication-oracle.js'
 import type { ReplicationOptions, Session } from '../../../src/conform/suite/replication/session.js'
 import { optionalFeatures, pendingWrites, setUp } from '../../../src/conform/suite/replication/workload.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { featuresOf } from '../../../src/conform/suite/target/features-of.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { inGate } from '../../support/skips.js'

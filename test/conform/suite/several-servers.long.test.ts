@@ -3,7 +3,7 @@
 import test from 'ava'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { LocalEnsemble } from '../../../src/cli/ensemble/local-ensemble.js'

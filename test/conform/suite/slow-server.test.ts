@@ -4,7 +4,7 @@ import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { isOfSizes, shrinkCase } from '../../../src/conform/suite/generated/generated-cases.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { RunningCases } from '../../../src/conform/suite/running-cases.js'
 import { DeviatingServer } from './deviating-server.js'
 

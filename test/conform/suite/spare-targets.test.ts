@@ -2,10 +2,10 @@
 import test, { type ExecutionContext } from 'ava'
 import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { CaseQueue } from '../../../src/conform/suite/case-queue.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { CaseQueue } from '../../../src/conform/suite/run/plan-queue.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import type { SpareTarget } from '../../../src/conform/suite/target/target.js'
-import { Interrupted } from '../../../src/conform/suite/visit-target.js'
+import { Interrupted } from '../../../src/conform/suite/run/open-target.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 
 const text = ['one', 'two', 'three'].map((title) => `# TREE-41: ${title}\na: create /x\n`).join('\n')

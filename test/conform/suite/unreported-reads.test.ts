@@ -1,7 +1,7 @@
 /** The suite's own pings and probes don't decide whether a session has expired early. */
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { runSuite } from '../../../src/conform/suite/run/run-suite.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { inGate } from '../../support/skips.js'
 

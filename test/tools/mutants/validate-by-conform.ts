@@ -7,7 +7,7 @@ import { type Case, serverActionsOf, serversOf } from '../../../src/conform/suit
 import { superDigest } from '../../../src/conform/suite/target/configured.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
-import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run-suite.js'
+import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run/index.js'
 import type { Address } from '../../../src/conform/suite/target/target.js'
 import type * as members from '../../support/members.js'
 import type * as ownMachine from '../../support/own-machine.js'

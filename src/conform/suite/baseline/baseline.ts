@@ -6,7 +6,6 @@ import { defaultMaxBuffer } from '../../../core/wire/index.js'
 import type { Case } from '../case.js'
 import { isCrash } from '../oracle/deviation.js'
 import { findingsOf, joinFindings, preventingCause, type Result, type Suite } from '../result.js'
-import type { Part } from '../run-in-parts.js'
 import { headingOf } from '../scripted-cases.js'
 import { ruleOfBehaviour } from '../target/behaviours.js'
 import { featuresOf } from '../target/features-of.js'
@@ -36,6 +35,14 @@ export interface Comparison {
   readonly fixed: readonly Entry[]
 }
 
+/** What the runner needs to know of a baseline. */
+export interface Expectations {
+  /** Features whose probe stops the server. */
+  readonly fatalFeatures: readonly Feature[]
+  /** Whether a case may stop the server. */
+  readonly riskOf: (each: Case) => 'safe' | 'untested' | 'fatal'
+}
+
 const mayCrash = (expected: string): boolean => expected === 'fatal' || expected === 'untested'
 
 export class Baseline {
@@ -56,18 +63,16 @@ export class Baseline {
     return this.entries.get(keyOf(subject))?.value ?? pass
   }
 
-  /** Orders the cases so that an expected crash can prevent no case that has to pass. */
-  planParts(cases: readonly Case[], suite: Suite): readonly Part[] {
-    const untried = (Object.keys(features) as Feature[]).filter(
-      (name) => this.expects({ suite, kind: 'feature', name }) === 'fatal',
-    )
-    const expected = (each: Case) =>
-      untried.some((name) => featuresOf(each).has(name)) ? 'fatal' : this.expects(subjectOf(suite, each))
-    return [
-      { cases: cases.filter((each) => !mayCrash(expected(each))), untried },
-      { cases: cases.filter((each) => expected(each) === 'untested'), untried, mayCrash: true },
-      { cases: cases.filter((each) => expected(each) === 'fatal'), mayCrash: true, isOneAtATime: true },
-    ].filter((part) => part.cases.length > 0)
+  forSuite(suite: Suite): Expectations {
+    return {
+      fatalFeatures: (Object.keys(features) as Feature[]).filter(
+        (name) => this.expects({ suite, kind: 'feature', name }) === 'fatal',
+      ),
+      riskOf: (each) => {
+        const expected = this.expects(subjectOf(suite, each))
+        return expected === 'fatal' || expected === 'untested' ? expected : 'safe'
+      },
+    }
   }
 
   compare(run: ComparedRun): Comparison {

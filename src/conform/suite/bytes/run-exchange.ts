@@ -1,5 +1,5 @@
 /**
- * Runs a wire-format test (an "exchange") for `cases-on-target.ts`: sends its bytes, matches the response, and names the first
+ * Runs a wire-format test (an "exchange") for `run-once.ts`: sends its bytes, matches the response, and names the first
  * wrong field.
  *
  * An expected ("due") frame is a regular expression over its hexadecimal digits, two per byte. `hello` is the handshake and
@@ -9,7 +9,7 @@
 import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
-import type { StepsResult } from '../run-case.js'
+import type { StepsResult } from '../run/run-steps.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,

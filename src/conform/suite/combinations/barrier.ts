@@ -1,4 +1,4 @@
-/** A cyclic barrier with which `cases-on-target.ts` lets concurrent cases share one restart. Each waits until all others have arrived or ended. */
+/** A cyclic barrier with which `run-suite.ts` lets concurrent cases share one restart. Each waits until all others have arrived or ended. */
 
 export class Barrier {
   private waiting: (() => void)[] = []

@@ -28,18 +28,18 @@ export interface TargetKind {
 export const pairCases = (kind: TargetKind): readonly Case[] =>
   Array.from(combine(kind, 2, 1), (each, at) => buildCase(String(at + 1).padStart(4, '0'), each))
 
-/** About as many as the pairs need, so that a round's restarts take no larger share of the time. */
-const roundSize = 1000
+/** About as many as the pairs need, so that a chunk's restarts take no larger share of the time. */
+const chunkSize = 1000
 
-/** There are tens of thousands, so each round is generated when it is needed. */
-export async function* tripleRounds(kind: TargetKind, seed: number): AsyncGenerator<readonly Case[]> {
+/** There are tens of thousands, so each chunk is generated when it is needed. */
+export async function* tripleChunks(kind: TargetKind, seed: number): AsyncGenerator<readonly Case[]> {
   let count = 0
-  const round: Case[] = []
+  const chunk: Case[] = []
   for await (const each of interleaved(combine(kind, 3, seed))) {
-    round.push(buildCase(`${++count} of seed ${seed}`, each))
-    if (round.length === roundSize) yield round.splice(0)
+    chunk.push(buildCase(`${++count} of seed ${seed}`, each))
+    if (chunk.length === chunkSize) yield chunk.splice(0)
   }
-  yield round
+  yield chunk
 }
 
 function* combine(kind: TargetKind, strength: number, seed: number): Generator<Combination> {

@@ -1,5 +1,5 @@
 /**
- * Runs a crash-recovery test for `cases-on-target.ts`: three clients pipeline writes, a server is killed, and they reconnect. The spec then
+ * Runs a crash-recovery test for `run-once.ts`: three clients pipeline writes, a server is killed, and they reconnect. The spec then
  * applies the surviving writes in zxid order, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
@@ -11,7 +11,7 @@ import { interleaved } from '../interleaved.js'
 import { DeviationError, withSymptoms } from '../oracle/deviation.js'
 import { haveSurvived } from '../oracle/ended-sessions.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
-import type { StepsResult, CaseRunOptions } from '../run-case.js'
+import type { StepsResult, CaseRunOptions } from '../run/run-steps.js'
 import type { ParallelSpec } from '../oracle/parallel-spec.js'
 import { compareSubtrees } from '../oracle/compare-subtrees.js'
 import { requireEqual, type Subtree } from '../oracle/read-subtree.js'

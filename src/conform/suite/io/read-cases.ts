@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { findRoot } from '../../../base/io/read-rules.js'
 import { byteCases } from '../bytes/byte-cases.js'
 import type { Case } from '../case.js'
-import { parseCases } from '../case-file.js'
+import { parseCases, parseProgram } from '../case-file.js'
 import { crashCases } from '../crashes/crash-cases.js'
 import { generatedCases } from '../generated/generated-cases.js'
 import { replicationCases } from '../replication/replication-cases.js'
@@ -36,3 +36,7 @@ export function readCases(root = findRoot()): readonly Case[] {
     ...byteCases(),
   ]
 }
+
+/** The cases in a file of the user's. */
+export const readCaseFile = (file: string): readonly Case[] =>
+  parseProgram(decodeText(readFileSync(file)), file)

@@ -1,4 +1,4 @@
-/** The test oracle's state check, for `run-case.ts` and `run-crashes.ts`: compares the znodes read from the server with the reference model's. */
+/** The test oracle's state check, for `run-steps.ts` and `run-crashes.ts`: compares the znodes read from the server with the reference model's. */
 import { formatValue } from '../../../compare/traces/format-event.js'
 import { differences } from '../../../compare/traces/differing-fields.js'
 import type { ParallelSpec } from './parallel-spec.js'

@@ -1,4 +1,4 @@
-/** SERVICE-56: asserts for `run-case.ts` that a silent session expires no sooner than its timeout, and not much later. */
+/** SERVICE-56: asserts for `run-steps.ts` that a silent session expires no sooner than its timeout, and not much later. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Asked } from '../../../../spec/service/service-events.js'
 import { maxExpiryDelay } from '../../../../spec/session/lease/lease-invariants.js'

@@ -1,5 +1,5 @@
 /**
- * Root cause analysis for `run-case.ts`: attributes a failure to the first request with a wrong reply, in the server's order of execution.
+ * Root cause analysis for `run-steps.ts`: attributes a failure to the first request with a wrong reply, in the server's order of execution.
  * After that request the server's state differs from the spec's, and a race decides which client notices it first.
  *
  * `due` is the spec's value, and `found` the server's.

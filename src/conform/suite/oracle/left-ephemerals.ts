@@ -1,5 +1,5 @@
 /**
- * Root cause analysis for `run-case.ts`: compares the tree with the spec's after a session's end. A left-over ephemeral otherwise shows only
+ * Root cause analysis for `run-steps.ts`: compares the tree with the spec's after a session's end. A left-over ephemeral otherwise shows only
  * indirectly, as a missing notification, a wrong error or a wrong Stat.
  */
 import type { Znode } from '../../../../spec/tree/tree-types.js'

@@ -1,4 +1,4 @@
-/** The test oracle's main check, for `run-case.ts` and `run-crashes.ts`: compares each client's replies and notifications with the spec's, in order. */
+/** The test oracle's main check, for `run-steps.ts` and `run-crashes.ts`: compares each client's replies and notifications with the spec's, in order. */
 import { ErrorCode, Xid } from '../../../../spec/vocabulary/index.js'
 import type { Asked, ServiceOutput } from '../../../../spec/service/service-events.js'
 import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
@@ -14,7 +14,7 @@ import { blamePart, findWrongReply } from './first-deviation.js'
 import { findWrongDetails } from './wrong-details.js'
 import { wrongTimes } from './unknown-times.js'
 import type { Measurements } from '../target/behaviours.js'
-import type { Turn } from '../target/turns.js'
+import type { Turn } from '../run/supervisor.js'
 
 /** How long the suite waits for an overdue notification, in milliseconds. Otherwise chance would decide whether it is late or lost. */
 export const maxNotificationDelay = 2000

@@ -1,4 +1,4 @@
-/** WIRE-86: a back pressure test for `run-case.ts`. A client reads its replies slowly for longer than its timeout, and must keep its session. */
+/** WIRE-86: a back pressure test for `run-steps.ts`. A client reads its replies slowly for longer than its timeout, and must keep its session. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'

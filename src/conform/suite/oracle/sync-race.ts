@@ -1,5 +1,5 @@
 /**
- * A stress test of SERVICE-33 for `run-case.ts`: a read after `sync` must see every acknowledged write. An idle follower is never stale for
+ * A stress test of SERVICE-33 for `run-steps.ts`: a read after `sync` must see every acknowledged write. An idle follower is never stale for
  * long enough, so a `sync` that skips the leader only shows while more writes are in flight.
  */
 import { ErrorCode, type Reply, type Request } from '../../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** Runs the steps of a replication test for `case-round.ts`. The client `m1` belongs to server 1, and so on. */
+/** Runs the steps of a replication test for `run-once.ts`. The client `m1` belongs to server 1, and so on. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { maxExpiryDelay } from '../../../../spec/session/lease/lease-invariants.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
@@ -7,7 +7,7 @@ import { NoAnswer } from '../ask-within.js'
 import { minPingInterval } from '../case-client.js'
 import type { Details } from '../oracle/details.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
-import type { StepsResult } from '../run-case.js'
+import type { StepsResult } from '../run/run-steps.js'
 import { disconnect } from '../suite-sessions.js'
 import type { ServerAction } from '../target/target.js'
 import { waitUntil } from '../wait-until.js'

@@ -1,7 +1,7 @@
 /** The data of a conformance report, from which all formats are written (terminal, JSON, JUnit, TAP, HTML), and its exit code. */
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import type { BehavioursBySuite, Result, Suite } from '../result.js'
-import type { Outage } from '../target/outages.js'
+import type { Outage } from '../run/supervisor.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
 import type { UntestedParts } from './not-tested.js'
 import type { PairCoverage } from './pair-coverage.js'

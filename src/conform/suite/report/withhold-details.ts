@@ -6,7 +6,7 @@ import type { Report } from './report.js'
 
 const placeholder = 'a destructive case failed; only the report on the terminal has the details'
 
-/** `write-report.ts` applies this to every format but the terminal's. A "destructive" case is one marked as harmful. */
+/** `formats.ts` applies this to every format but the terminal's. A "destructive" case is one marked as harmful. */
 export function withholdDetails(report: Report): Report {
   const results = report.results.map((result) => {
     if (result.deviation === undefined) return result

@@ -1,9 +1,9 @@
-/** Runs a recovery test for `cases-on-target.ts`: kills the server, replaces its snapshots and logs, restarts it, and checks its tree. */
+/** Runs a recovery test for `run-once.ts`: kills the server, replaces its snapshots and logs, restarts it, and checks its tree. */
 import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
-import type { StepsResult } from '../run-case.js'
+import type { StepsResult } from '../run/run-steps.js'
 import type { TargetServers } from '../target/target-servers.js'
 import { holdsWithin } from '../wait-until.js'
 import { expectHistory } from './expect-history.js'

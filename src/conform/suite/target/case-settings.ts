@@ -12,15 +12,15 @@ import {
   reapingInterval,
   snapshotting,
 } from '../storage/settings.js'
-import type { VisitOptions } from '../visit-options.js'
+import type { TargetOptions } from '../run/options.js'
 import { type StatedSettings, needsReaping } from './configured.js'
 
 /** Whether the suite sets the reaping interval, since the case needs one and the user has stated none. */
-export const setsInterval = (each: Case, { configured, control }: VisitOptions): boolean =>
+export const setsInterval = (each: Case, { configured, control }: TargetOptions): boolean =>
   needsReaping(each) && configured?.checkInterval === undefined && control?.renewWith !== undefined
 
 /** Further lines of zoo.cfg. */
-export const linesFor = (each: Case, options: VisitOptions): readonly string[] => [
+export const linesFor = (each: Case, options: TargetOptions): readonly string[] => [
   ...(setsInterval(each, options) ? reaping : []),
   ...(hasCommand(each, 'snapshotting') ? snapshotting : []),
   ...(each.kind === 'replication' && hasLongLag(each.replication) ? [...snapshotting, ...alwaysSnap] : []),
@@ -30,7 +30,7 @@ export const linesFor = (each: Case, options: VisitOptions): readonly string[] =
   ...(each.combination?.settings.lines ?? []),
 ]
 
-export const configuredFor = (each: Case, options: VisitOptions): StatedSettings => ({
+export const configuredFor = (each: Case, options: TargetOptions): StatedSettings => ({
   ...options.configured,
   ...(setsInterval(each, options) ? { checkInterval: reapingInterval } : {}),
 })

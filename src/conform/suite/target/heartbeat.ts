@@ -1,4 +1,4 @@
-/** Asks all servers under test each second for `visit-target.ts`. That keeps the suite's own sessions alive, and detects unresponsive servers. */
+/** Asks all servers under test each second for `open-target.ts`. That keeps the suite's own sessions alive, and detects unresponsive servers. */
 import type { Client } from '../../../client/recording-client.js'
 import { askWithin } from '../ask-within.js'
 import { succeeds } from '../with-limit.js'

@@ -66,23 +66,18 @@ interface ReducedCase {
   readonly omitted: readonly Feature[]
 }
 
-/** Runs cases without the features that the target lacks. The results are those of the original cases. */
-export async function runReduced(
-  cases: readonly Case[],
+/** The case without the features that the target lacks. `restore` turns its result into that of the original. */
+export function reduceCase(
+  each: Case,
   { missing, faulty }: Target,
-  run: (cases: readonly Case[]) => Promise<readonly Result[]>,
-): Promise<readonly Result[]> {
-  const reductions = cases.map((each) =>
-    omitFeatures(each, (feature) => missing.has(feature) || faulty.has(feature)),
-  )
-  const chosen = cases.map((each, at) => reductions[at]?.reduced ?? each)
-  return (await run(chosen)).map((result) => {
-    const at = chosen.indexOf(result.case)
-    const { omitted } = reductions[at] ?? {}
-    return omitted === undefined
-      ? result
-      : { ...result, case: cases[at]!, ...(result.outcome !== 'skipped' && { omitted }) }
-  })
+): { readonly reduced: Case; readonly restore: (result: Result) => Result } {
+  const found = omitFeatures(each, (feature) => missing.has(feature) || faulty.has(feature))
+  if (found === undefined) return { reduced: each, restore: (result) => result }
+  const { reduced, omitted } = found
+  return {
+    reduced,
+    restore: (result) => ({ ...result, case: each, ...(result.outcome !== 'skipped' && { omitted }) }),
+  }
 }
 
 /** Undefined if the case needs no change, or can't do without a missing feature. */

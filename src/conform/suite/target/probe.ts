@@ -1,13 +1,13 @@
-/** Feature detection before the cases, for `visit-target.ts`: infers the features, limits and settings of the server under test from its replies. */
+/** Feature detection before the cases, for `open-target.ts`: infers the features, limits and settings of the server under test from its replies. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import { askWithin, NoAnswer } from '../ask-within.js'
-import { rarerFeatures } from '../case-order.js'
+import { rarerFeatures } from '../case-rarity.js'
 import { quotas } from '../case-paths.js'
 import { creation } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import { connect, disconnect } from '../suite-sessions.js'
-import { allowsHarm, type VisitOptions } from '../visit-options.js'
+import { allowsHarm, type TargetOptions } from '../run/options.js'
 import type { SessionIds } from '../oracle/session-ids.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
 import type { Result } from '../result.js'
@@ -29,7 +29,7 @@ interface ProbeFindings {
   readonly tried: OperationTrials
   readonly bounds: SessionBounds['bounds']
   /** Only ordinary requests may be sent. */
-  readonly isFirstStage: boolean
+  readonly isOrdinaryOnly: boolean
   readonly measured: Measurements
   /** The number of connections that it accepts. */
   readonly connections: number
@@ -38,13 +38,13 @@ interface ProbeFindings {
 }
 
 export async function probe(
-  { addresses, root, tried, bounds, connections, replyTimeout, isFirstStage, measured }: ProbeFindings,
-  options: VisitOptions,
+  { addresses, root, tried, bounds, connections, replyTimeout, isOrdinaryOnly, measured }: ProbeFindings,
+  options: TargetOptions,
 ): Promise<{ readonly target: Target; readonly faults: readonly Result[] }> {
   const { release, configured = {}, variantSpec } = options
   const isGuarded = !allowsHarm(options)
   const address = addresses[0]!
-  const missing = new Set([...tried.missing, ...(isFirstStage ? rarerFeatures : [])])
+  const missing = new Set([...tried.missing, ...(isOrdinaryOnly ? rarerFeatures : [])])
   const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
   if (isMissing('create', 'quotas') || (!isGuarded && (await hasNoQuotas(address, root, replyTimeout))))
     missing.add('quotas')
@@ -59,7 +59,7 @@ export async function probe(
       : undefined,
     !isMissing('create', 'exists') &&
       askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout, measured)),
-    !isGuarded && !isMissing('multi') && !isFirstStage
+    !isGuarded && !isMissing('multi') && !isOrdinaryOnly
       ? askOrDefault(undefined, () => refusesCheck(address, `${root}/none`, replyTimeout))
       : undefined,
   ])

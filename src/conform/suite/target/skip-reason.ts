@@ -1,14 +1,14 @@
-/** Decides for `cases-on-target.ts` whether a case must be skipped, because the server under test lacks a feature or setting that it needs. */
+/** Decides for `open-target.ts` whether a case must be skipped, because the server under test lacks a feature or setting that it needs. */
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
 import { mayHarm, notOffered, notReached, type Skip, writesOutside } from '../skip.js'
-import { allowsHarm, outsideFeatures, type VisitOptions } from '../visit-options.js'
+import { allowsHarm, outsideFeatures, type TargetOptions } from '../run/options.js'
 import { configuredFor } from './case-settings.js'
 import { unconfigured } from './configured.js'
 import { featuresOf } from './features-of.js'
 import type { Target } from './target.js'
 
 /** Undefined if the case can run. The initial probe of the target has found which features are `missing` or `faulty`. */
-export function findSkipReason(each: Case, target: Target, options: VisitOptions): Skip | undefined {
+export function findSkipReason(each: Case, target: Target, options: TargetOptions): Skip | undefined {
   const { addresses, missing, faulty } = target
   const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
   const lacking = needed.filter((feature) => missing.has(feature))

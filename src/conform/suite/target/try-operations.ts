@@ -14,7 +14,7 @@ import { formatError } from '../../../compare/traces/format-event.js'
 import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from '../ask-within.js'
 import { purpose } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
-import type { Outages } from './outages.js'
+import type { Supervisor } from '../run/supervisor.js'
 import type { Result } from '../result.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { type Address, type Feature, features } from './target.js'
@@ -120,7 +120,7 @@ export interface TryOptions {
 
 /** @param earlier its operations are not tried again */
 export async function tryOperations(
-  outages: Outages,
+  supervisor: Supervisor,
   options: TryOptions,
   earlier?: OperationTrials,
 ): Promise<OperationTrials> {
@@ -134,7 +134,7 @@ export async function tryOperations(
   const isFine = (tried: Reply | NoAnswer) => !(tried instanceof NoAnswer)
   const attempt = async (feature: Feature, finish: () => void): Promise<void> => {
     const request = probes[feature]!(root)
-    const { value, failure } = await outages.run(
+    const { value, failure } = await supervisor.runProbe(
       () => askOnNewConnection(options, request).finally(finish),
       isFine,
     )
@@ -148,7 +148,7 @@ export async function tryOperations(
   }
   const trying: Promise<void>[] = []
   for (const feature of Object.keys(probes) as Feature[]) {
-    if (outages.lost !== undefined) break
+    if (supervisor.lost !== undefined) break
     if (options.untried.includes(feature) || replies.has(feature) || failures.has(feature)) continue
     if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
     // Probes run in turn, so that a crash can be attributed. After 1/25 of the timeout, the next one starts anyway.
@@ -157,14 +157,19 @@ export async function tryOperations(
   }
   await Promise.all(trying)
   if (suspects.size > 1) {
-    const cause = `the server ${outages.lost!.text} while ${[...suspects.values()].join(', ')} were tried`
+    const cause = `the server ${supervisor.lost!.text} while ${[...suspects.values()].join(', ')} were tried`
     for (const feature of suspects.keys())
       failures.set(feature, new NoAnswer('WIRE-44', failures.get(feature)!.code, cause, { cause }))
   }
   const faults = new Map(faultsOf(failures, replies.size === 0))
   const resumption = earlier?.faults.get('resumption')
   if (resumption !== undefined) faults.set('resumption', resumption)
-  if (earlier === undefined && replies.size > 0 && outages.lost === undefined && !missing.has('resumption')) {
+  if (
+    earlier === undefined &&
+    replies.size > 0 &&
+    supervisor.lost === undefined &&
+    !missing.has('resumption')
+  ) {
     const fault = await tryResumption(options.address, options.replyTimeout).catch(refusalOf)
     if (fault !== undefined && !(fault instanceof NoAnswer)) faults.set('resumption', fault)
   }

@@ -1,16 +1,19 @@
-/** The options of `visit-target.ts`, for one conformance run against a server or an ensemble (the "target"). */
-import type { Coverage } from '../../compare/traces/rule-coverage.js'
-import type { Case } from './case.js'
-import type { FirstSession } from './first-session.js'
-import type { VariantSpec } from './oracle/variant-spec.js'
-import type { RunningCases } from './running-cases.js'
-import type { StatedSettings } from './target/configured.js'
-import type { Outage } from './target/outages.js'
-import type { Release } from './target/releases.js'
-import type { ServerControl, Feature, SpareTarget } from './target/target.js'
-import type { Measurements } from './target/behaviours.js'
+/** The options of one conformance run against a server or an ensemble (the "target"). */
+import type { Coverage } from '../../../compare/traces/rule-coverage.js'
+import type { Expectations } from '../baseline/baseline.js'
+import type { Result } from '../result.js'
+import type { Case } from '../case.js'
+import type { FirstSession } from '../first-session.js'
+import type { VariantSpec } from '../oracle/variant-spec.js'
+import type { RunningCases } from '../running-cases.js'
+import type { StatedSettings } from '../target/configured.js'
+import type { Outage } from './supervisor.js'
+import type { Release } from '../target/releases.js'
+import type { ServerControl, Feature, SpareTarget } from '../target/target.js'
+import type { Measurements } from '../target/behaviours.js'
 
-export interface VisitOptions {
+/** How the suite treats the server under test. */
+export interface TargetOptions {
   /** The cases to run, if they are known: only the operations that they need are tried before. */
   readonly cases?: readonly Case[]
   /** Features that the target lacks. */
@@ -35,7 +38,7 @@ export interface VisitOptions {
   readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */
   readonly onOutage?: (outage: Outage) => void
-  /** @internal Collects what several visits of one target measure. */
+  /** @internal Collects what the probes measure, however often the target is opened. */
   readonly measured?: Measurements
   /** @internal Notes the cases that are running. */
   readonly running?: RunningCases
@@ -43,9 +46,25 @@ export interface VisitOptions {
   readonly variantSpec?: VariantSpec
 }
 
+/** The options of a run of the suite. */
+export interface SuiteOptions extends TargetOptions {
+  /** Number of cases at the same time. Each has up to three connections, and servers allow 60 from one address. */
+  readonly atOnce?: number
+  /** Called after each case. */
+  readonly ended?: (result: Result) => void
+  /** @internal How often a hand-written race runs, unless it fails. */
+  readonly races?: number
+  /** @internal How often all cases run. */
+  readonly repeat?: number
+  /** @internal The baseline's view of this suite. */
+  readonly expected?: Expectations | undefined
+}
+
+export const defaultAtOnce = 12
+
 /** The features that can't be tried or tested without a write outside the suite's znode. */
 export const outsideFeatures: readonly Feature[] = ['reconfig', 'quotas']
 
 /** A server that the suite has launched has no data of anybody else. */
-export const allowsHarm = ({ destructive, control }: VisitOptions): boolean =>
+export const allowsHarm = ({ destructive, control }: TargetOptions): boolean =>
   destructive ?? control?.renew !== undefined

@@ -1,4 +1,4 @@
-/** Sorts conformance cases into stages from ordinary to unusual requests, so that a server that crashes on odd input has run the others first. */
+/** Sorts conformance cases by rarity, from ordinary to unusual requests, so that a server that crashes on odd input has run the others first. */
 import { isPath } from '../../../spec/tree/paths.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { CreateMode } from '../../../spec/vocabulary/index.js'
@@ -23,17 +23,17 @@ export const rarerFeatures = (Object.keys(features) as Feature[]).filter(
 /** `rarer` cases send valid requests too. `unusual` ones send what no client library would, and `malformed` ones what can't be decoded. */
 export type CaseRarity = 'ordinary' | 'rarer' | 'unusual' | 'malformed'
 
-export const isValid = (each: Case): boolean => ['ordinary', 'rarer'].includes(stageOf(each))
+export const isValid = (each: Case): boolean => ['ordinary', 'rarer'].includes(rarityOf(each))
 
 /** A run asks many times, and some cases have large frames. */
-const stages = new WeakMap<Case, CaseRarity>()
+const rarities = new WeakMap<Case, CaseRarity>()
 
-export function stageOf(each: Case): CaseRarity {
-  if (!stages.has(each)) stages.set(each, findStage(each))
-  return stages.get(each)!
+export function rarityOf(each: Case): CaseRarity {
+  if (!rarities.has(each)) rarities.set(each, findRarity(each))
+  return rarities.get(each)!
 }
 
-function findStage(each: Case): CaseRarity {
+function findRarity(each: Case): CaseRarity {
   const requests = requestsOf(each)
   if (requests.some((request) => request === undefined || request.op === 'malformed')) return 'malformed'
   if (each.destructive !== undefined || each.steps.some(hasOddInput)) return 'unusual'

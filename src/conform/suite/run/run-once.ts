@@ -1,80 +1,105 @@
-/** One run of a case in a fresh znode, beside the spec's model. `cases-on-target.ts` decides when to run and to repeat it. */
-import { service } from '../../../spec/service/standard-service.js'
-import { Coverage } from '../../compare/traces/rule-coverage.js'
-import { askWithin, defaultReplyTimeout } from './ask-within.js'
-import { runBytes } from './bytes/run-exchange.js'
-import { CaseClients } from './case-clients.js'
-import { type Case, needsZnode, waits } from './case.js'
-import { quotas, unplaced, withoutRoot } from './case-paths.js'
-import { cleanUp } from './clean-up.js'
-import { CrashRun } from './crashes/run-crashes.js'
-import { Model } from './replication/model.js'
-import { ReplicationRun } from './replication/run-replication.js'
-import type { Barrier } from './combinations/barrier.js'
-import { causeSnapshots } from './storage/prepare-restart.js'
-import { type Deviation, reusesZxid } from './oracle/deviation.js'
-import { featuresOf } from './target/features-of.js'
-import type { SuiteRoot } from './suite-root.js'
-import type { Heartbeat } from './target/heartbeat.js'
-import type { OwnRequests } from './target/own-requests.js'
-import type { Outages } from './target/outages.js'
-import { CaseRun, type StepsResult, type CaseRunOptions } from './run-case.js'
-import { joinFindings, type Result, skipped } from './result.js'
-import { historyRoot } from './storage/history.js'
-import { isOfLaterCheck } from './oracle/order-of-checks.js'
-import { configuredFor } from './target/case-settings.js'
-import { runFiles } from './storage/run-files.js'
-import { type Address, correctZxid, openTo, type Target } from './target/target.js'
-import type { SessionIds } from './oracle/session-ids.js'
-import { type InitialState, ParallelSpec } from './oracle/parallel-spec.js'
-import type { TargetServers } from './target/target-servers.js'
-import type { Turn } from './target/turns.js'
-import { allowsHarm, type VisitOptions } from './visit-options.js'
-import { WriteGuard } from './write-guard.js'
-import { Details } from './oracle/details.js'
-import type { VariantSpec } from './oracle/variant-spec.js'
-import { type Skip, unsuitable } from './skip.js'
+/** One attempt at a case: a run in a fresh znode, beside the spec's model. `run-suite.ts` decides when to run and to repeat it. */
+import { service } from '../../../../spec/service/standard-service.js'
+import { Coverage } from '../../../compare/traces/rule-coverage.js'
+import { askWithin, defaultReplyTimeout } from '../ask-within.js'
+import { runBytes } from '../bytes/run-exchange.js'
+import { CaseClients } from '../case-clients.js'
+import { type Case, needsZnode, waits } from '../case.js'
+import { quotas, unplaced, withoutRoot } from '../case-paths.js'
+import { cleanUp } from '../clean-up.js'
+import { CrashRun } from '../crashes/run-crashes.js'
+import { Model } from '../replication/model.js'
+import { ReplicationRun } from '../replication/run-replication.js'
+import type { Barrier } from '../combinations/barrier.js'
+import { causeSnapshots } from '../storage/prepare-restart.js'
+import { type Deviation, reusesZxid } from '../oracle/deviation.js'
+import { featuresOf } from '../target/features-of.js'
+import type { Turn } from './supervisor.js'
+import { CaseRun, type StepsResult, type CaseRunOptions } from './run-steps.js'
+import { joinFindings, type Result, skipped } from '../result.js'
+import { historyRoot } from '../storage/history.js'
+import { isOfLaterCheck } from '../oracle/order-of-checks.js'
+import { configuredFor, linesFor } from '../target/case-settings.js'
+import { runFiles } from '../storage/run-files.js'
+import { type Address, correctZxid, openTo, type Target } from '../target/target.js'
+import { type InitialState, ParallelSpec } from '../oracle/parallel-spec.js'
+import { allowsHarm, type TargetOptions } from './options.js'
+import { fitCase } from '../fit-case.js'
+import type { OpenTarget, SuiteParts } from './open-target.js'
+import { WriteGuard } from '../write-guard.js'
+import { Details } from '../oracle/details.js'
+import type { VariantSpec } from '../oracle/variant-spec.js'
+import { type Skip, unsuitable } from '../skip.js'
 
-/** The suite's own connections and znodes on a target. */
-export interface SuiteParts {
-  readonly suiteRoot: SuiteRoot
-  readonly servers: TargetServers
-  readonly outages: Outages
-  readonly heartbeat: Heartbeat
-  readonly ownRequests: OwnRequests
-  readonly sessionIds: SessionIds
-}
-
-/** Where a run stands among those of its case. */
-export interface Round {
+/** Where an attempt stands among those of its case. */
+interface AttemptPlace {
   /** Which of the target's servers is the case's first, from 0. */
   readonly first: number
   /** Whether this is the case's last rotation of the servers. */
   readonly isLast: boolean
   /** Set if the case shares its restarts. It is then repeated with its batch, and its znodes stay until the run ends. */
   readonly batch?: Barrier
-  /** Set if the case has the server to itself, and may let others run while it waits. */
+  /** With its turn, a case may let others run while it waits. */
   readonly turn?: Turn | undefined
 }
 
-interface RoundSetup extends Round {
+interface AttemptSetup extends AttemptPlace {
   readonly target: Target
   readonly parts: SuiteParts
-  readonly options: VisitOptions
+  readonly options: TargetOptions
   /** The longest frame that the case may send. */
   readonly maxBuffer: number
 }
 
-export interface RoundResult {
+interface Judgement {
   readonly result: Result
   /** The suite or the target was too slow for the failure to count. */
   readonly isDoubtful?: boolean
 }
 
-export const isDoubtful = ({ isUnclear, isLate }: StepsResult): boolean =>
-  isUnclear === true || isLate === true
+/** The result of an attempt, and whether the suite could clean up and write after it. */
+export interface CaseAttempt extends Judgement {
+  readonly isClean: boolean
+  readonly needsRetry?: boolean
+}
 
-export class CaseRound {
+export const skippedAttempt = (each: Case, skip: Skip): CaseAttempt => ({
+  result: skipped(each, skip),
+  isClean: true,
+})
+
+/** Runs a case once, and cleans up. */
+export async function runOnce(each: Case, open: OpenTarget, place: AttemptPlace): Promise<CaseAttempt> {
+  const { detected: target, parts, options } = open
+  // A failed try has reset the settings. Members that diverged in an earlier case would fail any case of replication.
+  await parts.servers.beginCase(linesFor(each, options), each.kind === 'replication')
+  const { fitted, maxBuffer, isShrunk } = await fitCase(
+    each,
+    `${parts.suiteRoot.root}/999999`,
+    (wanted) => options.configured?.maxBuffer ?? open.frameLimit.findUpTo(wanted),
+  )
+  const limit = `the server's jute.maxbuffer of ${maxBuffer} bytes`
+  if (fitted === undefined) return skippedAttempt(each, unsuitable(`the case is too large for ${limit}`))
+  const began = performance.now()
+  const current = await PreparedCase.prepare(fitted, { ...place, target, parts, options, maxBuffer })
+  open.attempts.add(current)
+  const outcome = await current.run().finally(() => open.attempts.delete(current))
+  const { ended, isClean } = await current.cleanUp(outcome)
+  if (current.refusal !== undefined) return { result: skipped(each, current.refusal), isClean }
+  const { result, ...judged } = current.judge(outcome, ended, (performance.now() - began) / 1000)
+  const unchecked = [...(result.unchecked ?? []), `its full size, which exceeds ${limit}`]
+  return {
+    ...judged,
+    result: isShrunk ? { ...result, case: each, unchecked } : result,
+    isClean,
+    // If the target no longer answers, another try would only lose the result.
+    needsRetry: isDoubtful(outcome) && isClean && !open.isStopped,
+  }
+}
+
+const isDoubtful = ({ isUnclear, isLate }: StepsResult): boolean => isUnclear === true || isLate === true
+
+class PreparedCase {
   private readonly coverage = new Coverage()
   private readonly aborting = new AbortController()
   private readonly variant: ReturnType<VariantSpec['forCase']> | undefined
@@ -85,18 +110,18 @@ export class CaseRound {
   private readonly clients: CaseClients
 
   /** Creates the case's znode, if it needs one. */
-  static async prepare(each: Case, setup: RoundSetup): Promise<CaseRound> {
+  static async prepare(each: Case, setup: AttemptSetup): Promise<PreparedCase> {
     const { suiteRoot } = setup.parts
     const target = { ...setup.target, settings: settingsFor(each, setup.target) }
     const { root, initial } = needsZnode(each)
       ? await suiteRoot.createCaseRoot(target, needsQuotas(each))
       : suiteRoot.withoutZnode(target)
-    return new CaseRound(each, setup, root, initial)
+    return new PreparedCase(each, setup, root, initial)
   }
 
   private constructor(
     private readonly of: Case,
-    private readonly setup: RoundSetup,
+    private readonly setup: AttemptSetup,
     private readonly root: string,
     private readonly initial: InitialState,
   ) {
@@ -148,7 +173,7 @@ export class CaseRound {
   }
 
   /** @param ended the failure that the clean-up has found */
-  judge(outcome: StepsResult, ended: Deviation | undefined, seconds: number): RoundResult {
+  judge(outcome: StepsResult, ended: Deviation | undefined, seconds: number): Judgement {
     const { of, root, clients, spec, details, variant } = this
     if (outcome.skipped !== undefined) return { result: skipped(of, outcome.skipped) }
     const { deviation, isLate, transcript } = outcome

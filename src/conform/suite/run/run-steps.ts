@@ -1,10 +1,10 @@
 /**
- * The interpreter of conformance cases, called by `cases-on-target.ts`. It executes each step on the server under test (the "target") and on
+ * The interpreter of conformance cases, called by `run-once.ts`. It executes each step on the server under test (the "target") and on
  * the spec, which is the test oracle, and compares their outputs.
  */
-import type { Request } from '../../../spec/vocabulary/index.js'
-import type { Asked } from '../../../spec/service/service-events.js'
-import { parentOf } from '../../../spec/tree/paths.js'
+import type { Request } from '../../../../spec/vocabulary/index.js'
+import type { Asked } from '../../../../spec/service/service-events.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
 import {
   type RequestCommand,
   type Case,
@@ -14,36 +14,36 @@ import {
   type Step,
   type ServerCommand,
   waits,
-} from './case.js'
-import { NoAnswer } from './ask-within.js'
-import { cannotStart } from './outage-results.js'
-import type { CaseClient } from './case-client.js'
-import { type CaseClients, lacksRole, newSession } from './case-clients.js'
-import { placed, placedRequest } from './case-paths.js'
-import { absentee } from './combinations/program.js'
-import { interleaved } from './interleaved.js'
-import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
-import { expiryInPause, findEarlyExpiry, haveSurvived } from './oracle/ended-sessions.js'
-import { awaitExpiry, type ExpiryOptions, skipIfEndless, timeToExpire } from './oracle/expiry.js'
-import { blameLeftEphemeral } from './oracle/left-ephemerals.js'
-import { OutputComparison } from './oracle/output-comparison.js'
-import { refill, untilReaped } from './oracle/reaping.js'
-import type { ServerAction } from './target/target.js'
-import type { Turn } from './target/turns.js'
-import type { ParallelSpec } from './oracle/parallel-spec.js'
-import { compareSubtrees } from './oracle/compare-subtrees.js'
-import { requireEqual, type Subtree } from './oracle/read-subtree.js'
-import type { DataFolder } from '../io/data-folder.js'
-import { SkippedCase } from './scripted-cases.js'
-import { beginLogs } from './storage/prepare-restart.js'
-import { blamePzxid, traceBack } from './oracle/first-deviation.js'
-import { readSlowly } from './oracle/slow-reader.js'
-import { raceSync } from './oracle/sync-race.js'
-import { type SendOptions, sendRequests } from './send-requests.js'
-import { sleepAtLeast } from './wait-until.js'
-import type { Skip } from './skip.js'
-import type { Measurements } from './target/behaviours.js'
-import { timeWrites } from './oracle/early-answers.js'
+} from '../case.js'
+import { NoAnswer } from '../ask-within.js'
+import { cannotStart } from '../outage-results.js'
+import type { CaseClient } from '../case-client.js'
+import { type CaseClients, lacksRole, newSession } from '../case-clients.js'
+import { placed, placedRequest } from '../case-paths.js'
+import { absentee } from '../combinations/program.js'
+import { interleaved } from '../interleaved.js'
+import { DeviationError, type Deviation, withSymptoms } from '../oracle/deviation.js'
+import { expiryInPause, findEarlyExpiry, haveSurvived } from '../oracle/ended-sessions.js'
+import { awaitExpiry, type ExpiryOptions, skipIfEndless, timeToExpire } from '../oracle/expiry.js'
+import { blameLeftEphemeral } from '../oracle/left-ephemerals.js'
+import { OutputComparison } from '../oracle/output-comparison.js'
+import { refill, untilReaped } from '../oracle/reaping.js'
+import type { ServerAction } from '../target/target.js'
+import type { Turn } from './supervisor.js'
+import type { ParallelSpec } from '../oracle/parallel-spec.js'
+import { compareSubtrees } from '../oracle/compare-subtrees.js'
+import { requireEqual, type Subtree } from '../oracle/read-subtree.js'
+import type { DataFolder } from '../../io/data-folder.js'
+import { SkippedCase } from '../scripted-cases.js'
+import { beginLogs } from '../storage/prepare-restart.js'
+import { blamePzxid, traceBack } from '../oracle/first-deviation.js'
+import { readSlowly } from '../oracle/slow-reader.js'
+import { raceSync } from '../oracle/sync-race.js'
+import { type SendOptions, sendRequests } from '../send-requests.js'
+import { sleepAtLeast } from '../wait-until.js'
+import type { Skip } from '../skip.js'
+import type { Measurements } from '../target/behaviours.js'
+import { timeWrites } from '../oracle/early-answers.js'
 
 export interface StepsResult {
   readonly deviation: Deviation | undefined

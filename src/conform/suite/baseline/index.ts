@@ -1,0 +1,12 @@
+/** What a command needs to read and write baselines, and to translate the titles in waivers. */
+export {
+  type BaselineFile,
+  emptyFile,
+  type Entry,
+  formatBaselineFile,
+  keyOf,
+  UnusableBaseline,
+} from './baseline-file.js'
+export { Baseline } from './baseline.js'
+export { findCurrentName, findCurrentTitles } from './earlier-titles.js'
+export { currentEdition, isJson, loadBaseline } from './load-baseline.js'

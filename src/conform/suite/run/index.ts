@@ -1,0 +1,10 @@
+/** What a command needs to run the suite on a server. */
+export { compareRuns, describeResult } from '../compare-targets.js'
+export { RunningCases } from '../running-cases.js'
+export { severalAtOnce } from '../scripted-cases.js'
+export { planSpares, withLaunched } from './launch-target.js'
+export { Interrupted, openFirstSession } from './open-target.js'
+export { defaultAtOnce, type SuiteOptions } from './options.js'
+export { type Listeners, runOnTarget, type TargetRun } from './run-on-target.js'
+export { runSuite } from './run-suite.js'
+export type { SuiteRun } from './suite-results.js'
