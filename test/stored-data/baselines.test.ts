@@ -23,7 +23,11 @@ async function conformWith(t: ExecutionContext, err: ErrorCode, ...flags: readon
 
 const reports = ['fecbd58d', 'e7f3c532', '557b43db', 'df7baa61', '94b87f46', '45775178', 'f9482cb1a']
 
-for (const file of [...reports.map((release) => `${release}/baseline.json`), '0.5.0/baseline.txt'])
+for (const file of [
+  ...reports.map((release) => `${release}/baseline.json`),
+  '0.5.0/baseline.txt',
+  '0.6.0/baseline.txt',
+])
   test(`${file} accepts its failure, and lists the case once it passes`, async (t) => {
     const flags = ['--baseline', `test/stored-data/files/${file}`]
     const same = await conformWith(t, ErrorCode.NotEmpty, ...flags)
@@ -32,6 +36,21 @@ for (const file of [...reports.map((release) => `${release}/baseline.json`), '0.
     const fixed = await conformWith(t, ErrorCode.BadVersion, ...flags)
     t.regex(fixed.text, /^now passing.*\n +server case a deletion with a wrong version fails\n/)
   })
+
+test('only a baseline that lists problems notices another one in a failing case', async (t) => {
+  const against = (release: string) =>
+    conformWith(t, ErrorCode.NoNode, '--baseline', `test/stored-data/files/${release}/baseline.txt`)
+  const old = await against('0.5.0')
+  t.regex(old.text, /^1 case expected to fail; this baseline lists no problems, so add --update/)
+  t.deepEqual([old.code, (await against('0.6.0')).code], [0, 1])
+})
+
+test('a baseline of 0.5.0 still accepts a late notification in any case, but not a lost one', (t) => {
+  const args = ['--baseline', 'test/stored-data/files/0.5.0/late-baseline.txt']
+  const codeOf = (code: string) =>
+    report([fails('SERVICE-40: a case', 'it is wrong', { code })], args, { suite: 'server' }).code
+  t.deepEqual(['notification-late', 'notification-missing'].map(codeOf), [0, 1])
+})
 
 const name = 'BROADCAST-41: a case'
 
@@ -60,10 +79,10 @@ test('the report of a release that named no suite is a baseline of its own suite
 })
 
 test('a case that was added after the edition of a baseline fails no run', (t) => {
-  const added = fails('CLIENT-66: a client starts although connections end during auth')
+  const added = fails('SERVICE-61: a znode that replaces an empty container is not reaped in its place')
   const codeOf = (edition: number, result = added) => {
-    const file = temporaryFile(t, 'baseline.txt', `client edition = ${edition}`)
-    return report([passes('CLIENT-10: other'), result], ['--baseline', file], { suite: 'client' }).code
+    const file = temporaryFile(t, 'baseline.txt', `server edition = ${edition}`)
+    return report([passes('TREE-49: other'), result], ['--baseline', file], { suite: 'server' }).code
   }
-  t.deepEqual([codeOf(10), codeOf(11), codeOf(10, fails('CLIENT-66: an old case'))], [0, 1, 1])
+  t.deepEqual([codeOf(11), codeOf(12), codeOf(11, fails('TREE-49: an old case'))], [0, 1, 1])
 })

@@ -97,11 +97,11 @@ test('no two cases of a suite share an id', (t) => {
 
 test('each case of 0.5.0 keeps its id, and each later one is listed in a new edition', (t) => {
   const stored = readFileSync(unpack(t, '0.5.0', 'all-cases.txt'), 'utf8')
-  const { entries } = loadBaseline(stored, () => [])
+  const { entries } = loadBaseline(stored, { listSelected: () => [], exists: () => true })
   for (const [suite, own] of Object.entries(ids))
     t.deepEqual(
-      new Set(entries.flatMap((each) => (each.suite === suite && each.kind === 'case' ? each.name : []))),
-      new Set(own.map(({ name }) => idOf(name))),
+      entries.flatMap((each) => (each.suite === suite && each.kind === 'case' ? each.name : [])).sort(),
+      own.map(({ name }) => idOf(name)).sort(),
       'list a new case in load-baseline.ts, and a renamed one in earlier-titles.ts',
     )
 })

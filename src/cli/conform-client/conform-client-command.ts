@@ -13,6 +13,7 @@ import { printReport, reportFlags } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { requireShell, UsageError } from '../usage.js'
+import { confirmCases } from '../../conform/suite/confirm-failures.js'
 import { repeatCases } from '../../conform/suite/merge-repeats.js'
 import { idOf } from '../../conform/suite/result.js'
 
@@ -69,16 +70,17 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const cases = selectByName(allClientCases, only)
   const random = { seed, milliseconds: 60_000 * minutes }
   const waivers = waiversOf(flags.waive)
-  const baseline = baselineOf(flags, { client: cases })
-  // A bug that shows everywhere is reported only by the cases about it, even if `--only` leaves those out.
-  const knownRules = allClientCases
-    .filter((each) => !cases.includes(each))
-    .filter(({ name }) =>
-      ['fail', 'flaky'].includes(
-        baseline?.expects({ suite: 'client', kind: 'case', name: idOf(name) }) ?? '',
-      ),
-    )
-    .flatMap(({ rules }) => rules)
+  const baseline = baselineOf(flags, { client: cases }, () => allClientCases)
+  // A bug that shows everywhere is reported only by the cases about it, even if a run leaves those out.
+  const findKnownRules = (running: typeof cases) =>
+    allClientCases
+      .filter((each) => !running.includes(each))
+      .filter(({ name }) =>
+        ['fail', 'flaky'].includes(
+          baseline?.expects({ suite: 'client', kind: 'case', name: idOf(name) }) ?? '',
+        ),
+      )
+      .flatMap(({ rules }) => rules)
   requireShell('conform client')
   let done = 0
   let programs = 0
@@ -94,16 +96,22 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const warn = (text: string): void => void output.aside.write(`${text}\n`)
   const began = performance.now()
   try {
-    const results = await withProgressLines(output, count, async () => {
-      const ofCases = await repeatCases(flags.repeat, () =>
-        runClientSuite(cases, { ...options, warn, knownRules }),
+    const { results, unconfirmed } = await withProgressLines(output, count, async () => {
+      const repeated = await repeatCases(flags.repeat, () =>
+        runClientSuite(cases, { ...options, warn, knownRules: findKnownRules(cases) }),
       )
-      if (random.milliseconds === 0) return ofCases
+      const criteria = { suite: 'client', waivers, baseline, isUpdating: flags.update } as const
+      const confirmation = await confirmCases(cases, repeated, criteria, (again) =>
+        runClientSuite(again, { ...options, ended: () => {}, knownRules: findKnownRules(again) }),
+      )
+      if (random.milliseconds === 0) return confirmation
+      const ofCases = confirmation.results
       const run = (all: number): void => {
         programs = all
         progress(output, count())
       }
-      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: run }, ofCases)]
+      const ofPrograms = await runClientPrograms(options, { ...random, waivers, ended: run }, ofCases)
+      return { ...confirmation, results: [...ofCases, ofPrograms] }
     })
     progress(output, '')
     const seconds = (performance.now() - began) / 1000
@@ -117,6 +125,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
         target: { command: launch },
         suite: 'client',
         results,
+        unconfirmed,
         unselected,
         waivers,
         baseline,

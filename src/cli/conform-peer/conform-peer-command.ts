@@ -22,6 +22,7 @@ import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { requireShell } from '../usage.js'
 import { syntax, type PeerFlags } from './conform-peer-syntax.js'
+import { confirmCases } from '../../conform/suite/confirm-failures.js'
 import { repeatCases } from '../../conform/suite/merge-repeats.js'
 
 export { syntax }
@@ -56,7 +57,12 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const part = partOf(flags)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags.waive)
-  const validating = { suite: 'peer' as const, waivers, baseline: baselineOf(flags, { peer: cases }) }
+  const validating = {
+    suite: 'peer' as const,
+    waivers,
+    baseline: baselineOf(flags, { peer: cases }, () => allPeerCases),
+    isUpdating: flags.update,
+  }
   const options = {
     command,
     tickTime,
@@ -79,13 +85,28 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   let done = 0
   const covered = new Set(earlier?.reached)
   record?.covers(() => ({ reached: [...covered] }))
+  const recordResult = (result: Result, unconfirmed?: readonly string[]) =>
+    record?.ran(findingsOf(compared({ ...validating, unconfirmed, results: [result] })[0]!, waivers, command))
+  /** With a known race, a shard can record its cases only once it knows which failures recur. */
+  let undecided: Result[] | undefined = validating.baseline?.hasRace === true ? [] : undefined
   const ended = (result: Result) => {
     for (const step of [...result.decided, ...(result.steps ?? [])]) covered.add(step)
-    record?.ran(findingsOf(compared({ ...validating, results: [result] })[0]!, waivers, command))
+    if (undecided === undefined) recordResult(result)
+    else undecided.push(result)
     progress(output, `${++done} of ${planned} cases and schedules`)
   }
   const began = performance.now()
-  const results = [...(await repeatCases(flags.repeat, () => runPeerSuite(cases, { ...options, ended })))]
+  const repeated = await repeatCases(flags.repeat, () => runPeerSuite(cases, { ...options, ended }))
+  const { unconfirmed, results: ofCases } = await confirmCases(cases, repeated, validating, (again) =>
+    runPeerSuite(again, options),
+  )
+  for (const { case: of } of undecided ?? [])
+    recordResult(
+      ofCases.find((each) => each.case.name === of.name)!,
+      unconfirmed,
+    )
+  undecided = undefined
+  const results = [...ofCases]
   for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, ended })))
   progress(output, '')
   if (part !== undefined && record !== undefined) {
@@ -96,7 +117,15 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const seconds = (performance.now() - began) / 1000
   const unselected = describeUnselected(Array<'Peer'>(allPeerCases.length - cases.length).fill('Peer'), flags)
   return printReport(
-    { subject: command, target: { command, tickTime }, results, unselected, seconds, ...validating },
+    {
+      subject: command,
+      target: { command, tickTime },
+      results,
+      unconfirmed,
+      unselected,
+      seconds,
+      ...validating,
+    },
     flags,
     output,
   )

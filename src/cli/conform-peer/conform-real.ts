@@ -5,6 +5,7 @@ import { readSpecEdition } from '../../base/io/read-rules.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
 import type { ScenarioOutcome } from '../../conform/real/io/run-scenario.js'
 import {
+  listScenarioNames,
   readScenario,
   readShippedScenarios,
   runUntilBroken,
@@ -34,10 +35,11 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   if (keep !== undefined && existsSync(keep) && readdirSync(keep).length > 0)
     throw new UsageError(`--keep: ${keep} has files; expected an empty or a new directory`)
   const waivers = waiversOf(flags.waive)
+  const named = scenarios.map(({ file }) => ({ name: basename(file) }))
   const validating = {
     suite: 'real' as const,
     waivers,
-    baseline: baselineOf(flags, { real: scenarios.map(({ file }) => ({ name: basename(file) })) }),
+    baseline: baselineOf(flags, { real: named }, () => [...named, ...listScenarioNames()]),
   }
   const began = performance.now()
   const results: Result[] = []

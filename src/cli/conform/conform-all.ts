@@ -25,11 +25,15 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
     replyTimeout: 1000 * flags['reply-timeout'],
     atOnce: Math.min(peer.flags['at-once'].default!, flags['at-once']),
   }
-  const { planned, omitted } = refuseWrongSelection(() =>
+  const { planned, omitted, listAll } = refuseWrongSelection(() =>
     planSuites({ ...parsed, options: { ...options, signal } }, flags, ofPeers),
   )
   const suites = [...new Set(planned.map(({ suite }) => suite))]
-  const baseline = baselineOf(flags, Object.fromEntries(planned.map(({ suite, cases }) => [suite, cases])))
+  const baseline = baselineOf(
+    flags,
+    Object.fromEntries(planned.map(({ suite, cases }) => [suite, cases])),
+    listAll,
+  )
   const found = new Map<CaseGroup, readonly Result[]>(planned.map((group) => [group, []]))
   const count = () =>
     [...found]
@@ -37,6 +41,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
       .join(', ')
   let behaviours: BehavioursBySuite = {}
   const outages: SuiteOutage[] = []
+  const unconfirmed: string[] = []
   let isPartial = false
 
   const runPlanned = async (group: CaseGroup): Promise<void> => {
@@ -51,6 +56,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
     try {
       const outcome = await runCase(ended, baseline)
       found.set(group, outcome.results)
+      unconfirmed.push(...(outcome.unconfirmed ?? []))
       for (const each of outcome.outages ?? []) outages.push({ ...each, suite })
       if (outcome.behaviours !== undefined) behaviours = { ...behaviours, [suite]: outcome.behaviours }
     } catch (error) {
@@ -82,5 +88,5 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
     without: flags.without,
     isOfEssential: parsed.isOfEssential,
   }
-  return printReport({ ...run, ...selection, behaviours, outages, isPartial }, flags, output)
+  return printReport({ ...run, ...selection, behaviours, outages, unconfirmed, isPartial }, flags, output)
 }

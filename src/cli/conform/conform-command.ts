@@ -23,6 +23,7 @@ import {
   type SpareTarget,
   UnusableTarget,
 } from '../../conform/suite/target/index.js'
+import { listKnownCases } from '../../conform/suite/select-cases.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
@@ -62,7 +63,12 @@ export async function conformWith(
     if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
     if (flags.compare !== undefined) return await compare(withCases(parsed), flags.compare, output)
     const loadBaseline = ({ cases }: ConformArguments) =>
-      baselineOf(flags, { [suiteOf(parsed)]: cases }, parsed.options.variantSpec?.variant.id)
+      baselineOf(
+        flags,
+        { [suiteOf(parsed)]: cases },
+        () => listKnownCases(flags),
+        parsed.options.variantSpec?.variant.id,
+      )
     // A mistake in the file is reported before any server is contacted. The cases are not known yet.
     loadBaseline(parsed)
     const test = (target: ConformArguments) => report(target, loadBaseline(target), output)
@@ -115,7 +121,7 @@ async function report(
 ): Promise<number> {
   const { addresses, waivers, flags, options } = parsed
   const began = performance.now()
-  const { target, behaviours, results, outages, repeats, isPartial } = await withProgress(
+  const { target, behaviours, results, outages, repeats, unconfirmed, isPartial } = await withProgress(
     parsed,
     baseline,
     output,
@@ -141,6 +147,7 @@ async function report(
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
       repeats,
+      unconfirmed,
       variant,
       behaviours: { [suite]: behaviours },
       results,

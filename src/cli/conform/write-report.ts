@@ -13,7 +13,7 @@ import { failUnlessWritten, writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
 import { readFindings } from './waivers-argument.js'
-import { updateBaseline } from './baseline-argument.js'
+import { writeBaseline } from './baseline-argument.js'
 
 /** Flags of all commands that print a report. */
 export const reportFlags = {
@@ -26,9 +26,11 @@ export const reportFlags = {
   },
   baseline: flag.repeated(
     'FILE',
-    'fail only if a case does not pass that FILE expects to pass, the server crashes where FILE does not expect it, or a behaviour has changed. Repeat the flag to accept the failures of several files',
+    'fail only for a failing case, a problem or a crash that FILE does not list, or if a behaviour has changed. If FILE lists a flaky case, a new failure has to recur in five more runs. Repeat the flag to accept the failures of several files',
   ),
-  update: flag.toggle('write the results of this run to the file of --baseline, and keep its comments'),
+  update: flag.toggle(
+    'write the results of this run to the file of --baseline, keep its comments, and list what it newly accepts',
+  ),
   repeat: flag.whole('N', 'run the cases N times, to find those that fail only at times', {
     max: 100,
     default: 1,
@@ -51,7 +53,7 @@ export function validateOrRecord(run: Run, flags: ReportFlags, output: Output): 
   const [file] = flags.baseline as [string]
   const hasResults = run.isPartial !== true && run.results.some(({ outcome }) => outcome !== 'skipped')
   if (!hasResults) output.aside.write(`${file} is not written, because the run is incomplete\n`)
-  const baseline = hasResults && updateBaseline(file, run.baseline!, run, output)
+  const baseline = hasResults && writeBaseline(file, run, output)
   return baseline ? build({ ...run, baseline }) : { ...build(run), verdict: 'incomplete' }
 }
 

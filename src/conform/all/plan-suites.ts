@@ -3,10 +3,11 @@ import { basename } from 'node:path'
 import type { ConformanceClass } from '../../base/rules/rule-clauses.js'
 import { allPeerCases } from '../peer/cases/index.js'
 import { runPeerSuite } from '../peer/run-peer-suite.js'
-import { readShippedScenarios, runUntilBroken } from '../real/io/scenario-files.js'
+import { listScenarioNames, readShippedScenarios, runUntilBroken } from '../real/io/scenario-files.js'
 import type { Baseline } from '../suite/baseline/baseline.js'
 import { classOfCase } from '../suite/case-class.js'
 import { type Case, serverActionsOf, serversOf } from '../suite/case.js'
+import { confirmCases } from '../suite/confirm-failures.js'
 import { readCases } from '../suite/io/read-cases.js'
 import { repeatCases } from '../suite/merge-repeats.js'
 import type { Result, Suite } from '../suite/result.js'
@@ -14,7 +15,7 @@ import { planSpares, withLaunched } from '../suite/run/launch-target.js'
 import { Interrupted } from '../suite/run/open-target.js'
 import { runOnTarget, type TargetRun } from '../suite/run/run-on-target.js'
 import type { Outage } from '../suite/run/supervisor.js'
-import { type CaseSelection, combinationsFor, selected } from '../suite/select-cases.js'
+import { type CaseSelection, combinationsFor, listKnownCases, selected } from '../suite/select-cases.js'
 import type { Behaviours } from '../suite/target/behaviours.js'
 
 const ensembleSize = 3
@@ -32,6 +33,7 @@ export interface CaseGroup {
 interface GroupOutcome {
   readonly results: readonly Result[]
   readonly behaviours?: Behaviours
+  readonly unconfirmed?: readonly string[] | undefined
   readonly outages?: readonly Outage[]
 }
 
@@ -40,7 +42,11 @@ export function planSuites(
   run: TargetRun,
   flags: CaseSelection,
   peerOptions: Parameters<typeof runPeerSuite>[1],
-): { planned: readonly CaseGroup[]; omitted: readonly ConformanceClass[] } {
+): {
+  planned: readonly CaseGroup[]
+  omitted: readonly ConformanceClass[]
+  listAll: (suite: Suite) => CaseGroup['cases']
+} {
   const { command } = peerOptions
   const { signal, repeat = 1 } = run.options
   const scenarios = readShippedScenarios()
@@ -70,17 +76,18 @@ export function planSuites(
     }
   }
   const peerCases = allPeerCases.filter(isChosen)
-  const runPeer: CaseGroup['run'] = async (ended) => ({
-    results: await repeatCases(repeat, () =>
-      runPeerSuite(peerCases, {
+  const runPeer: CaseGroup['run'] = async (ended, baseline) => {
+    const runAll = (own: typeof allPeerCases, listener?: typeof ended) =>
+      runPeerSuite(own, {
         ...peerOptions,
         ended: (result) => {
           stopIfAborted()
-          ended(result)
+          listener?.(result)
         },
-      }),
-    ),
-  })
+      })
+    const results = await repeatCases(repeat, () => runAll(peerCases, ended))
+    return confirmCases(peerCases, results, { ...run, suite: 'peer', baseline }, runAll)
+  }
   const runReal: CaseGroup['run'] = async (ended) => {
     const results: Result[] = []
     for (const each of scenarios.filter(isChosen)) {
@@ -112,5 +119,7 @@ export function planSuites(
   return {
     planned: all.filter((group) => group.cases.length > 0),
     omitted,
+    listAll: (suite) =>
+      suite === 'peer' ? allPeerCases : suite === 'real' ? listScenarioNames() : listKnownCases(flags),
   }
 }

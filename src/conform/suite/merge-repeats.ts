@@ -20,7 +20,10 @@ export const mergeRepeats = (runs: readonly (readonly Result[])[]): readonly Res
 /** One result with all failures of a case. It is intermittent if the case has passed only at times. */
 export function mergeResults(results: readonly Result[]): Result {
   const failures = results.flatMap(findingsOf).filter(({ deviation }) => deviation !== undefined)
-  const passed = results.find(({ outcome }) => outcome === 'passed')
+  // A probe that fails at times makes a case omit a feature at times.
+  const passed = results
+    .filter(({ outcome }) => outcome === 'passed')
+    .toSorted((a, b) => (a.omitted?.length ?? 0) - (b.omitted?.length ?? 0))[0]
   const merged =
     failures.length > 0
       ? joinFindings(failures)

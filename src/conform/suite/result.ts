@@ -92,6 +92,12 @@ export type BehavioursBySuite = Readonly<Partial<Record<Suite, Behaviours>>>
 export const lackedFeatures = ({ skip }: Result): readonly Feature[] =>
   skip?.kind === 'missing' ? skip.features : []
 
+/** The same, and the feature whose failed probe has prevented the case. */
+export const lackedOrFaultyFeatures = (result: Result): readonly Feature[] =>
+  result.skip?.kind === 'prevented' && result.skip.feature !== undefined
+    ? [result.skip.feature]
+    : lackedFeatures(result)
+
 /** The cause of the failure that has prevented a case. */
 export const preventingCause = ({ skip }: Result): string | undefined =>
   skip?.kind === 'prevented' ? skip.cause : undefined
@@ -114,6 +120,9 @@ export const withoutRules = (name: string): string => name.replace(/^[A-Z]+-\d+(
 
 /** Identifies a case in baselines: its title, or the number of a combination that every run has. It stays when the case's rules change. */
 export const idOf = (name: string): string => /^combination \d+(?= \()/.exec(name)?.[0] ?? titleOf(name)
+
+export const isGeneratedId = (id: string): boolean =>
+  /^combination \d{4}$/.test(id) || generated.some(([, title]) => title === id)
 
 export interface Choice {
   readonly rule: string

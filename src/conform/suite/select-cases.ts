@@ -53,6 +53,13 @@ export function chooseCases(flags: CaseSelection, servers: number): ChosenCases 
   return { cases, unselected, leftOut: quick ? leftOutByQuick : undefined }
 }
 
+/** All cases that a line of a baseline may name, except combinations. */
+export const listKnownCases = ({ case: file }: CaseSelection): readonly Case[] => [
+  ...readCases(),
+  ...timingCases(1),
+  ...(file === undefined ? [] : ownCases(file)),
+]
+
 const targetKind = ({ launch }: CaseSelection, servers: number): TargetKind => ({
   isEnsemble: servers > 1,
   isConfigurable: launch !== undefined && passesConfig(launch),

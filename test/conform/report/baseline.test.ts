@@ -24,13 +24,19 @@ const flaky = mergeResults([passes(must), fails(must)])
 const selected = { unselected: { classes: ['Peer'], remedy: 'omit --only', isNarrowed: true } } as const
 
 for (const [title, before, now, code, shown] of [
-  ['an expected failure', fails(must), fails(must), 0, /^1 case expected to fail; .*\nit: [^\n]*\n$/],
   [
-    'another failure of a failing case',
+    'an expected failure',
     fails(must),
-    fails(must, 'x', { rule: 'BROADCAST-80' }),
+    fails(must),
     0,
-    /expected/,
+    /^1 case expected to fail\nit: no new failure\.[^\n]*\n$/,
+  ],
+  [
+    'another problem in a failing case',
+    fails(must),
+    fails(must, 'x', { code: 'other' }),
+    1,
+    /before +this case was failing already.* uncovered/,
   ],
   ['a new failure', passes(must), fails(must), 1, /before +the baseline does not expect this failure/],
   ['a new failure of a SHOULD', passes(should), fails(should), 1, /it: worse than the baseline\./],
@@ -56,24 +62,100 @@ for (const [title, before, now, code, shown] of [
   ['a case that a flag skips', passes(must), isSkipped(must, mayHarm), 0, /1 skipped/],
   ['a lost feature', passes(must), lacking, 1, /feature multi: offered in the baseline, missing now/],
   ['a feature that is still missing', lacking, lacking, 0, /1 skipped/],
-  ['a failure of a new feature', lacking, { ...fails(must), case: ofMulti! }, 0, /peer feature multi/],
+  ['a failure of a new feature', lacking, { ...fails(must), case: ofMulti! }, 1, /was failing already/],
   ['a case with one more rule', fails(must), fails(must.replace(':', ', BROADCAST-16:')), 0, /expected/],
 ] as const)
   test(`against a baseline, ${title} has the exit code ${code}`, (t) => {
     for (const record of [baseline, jsonBaseline]) {
-      const found = report([other, now], record(t, [other, ...(before ? [before] : [])]))
+      const found = report([other, now], record(t, [other, ...(before ? [before] : [])]), {}, [must])
       t.regex(found.text, shown)
       t.is(found.code, code)
     }
   })
 
-test('one line accepts a late notification in any case, but not a lost one', (t) => {
-  const failing = (name: string, rule: string, code = 'notification-late') => fails(name, 'x', { rule, code })
-  const codeOf = (rule: string, now: Result) => report([now], baseline(t, [failing(must, rule)])).code
-  t.is(codeOf('SERVICE-40', failing(should, 'SERVICE-40')), 0)
-  t.is(codeOf('SERVICE-40', failing(should, 'SERVICE-43')), 0)
-  t.is(codeOf('SERVICE-43', failing(must, 'SERVICE-40')), 1, 'this server was late only after setWatches')
-  t.is(codeOf('SERVICE-40', failing(must, 'SERVICE-40', 'notification-missing')), 1)
+const withCode = (name: string, code: string) => fails(name, 'it is wrong', { code })
+
+test('a problem has one line, and is accepted in each failing case, but in no other', (t) => {
+  const args = baseline(t, [
+    withCode(must, 'one #'),
+    withCode(should, 'two'),
+    withCode('TREE-49: third', 'two'),
+    other,
+  ])
+  t.deepEqual(readFileSync(args[1]!, 'utf8').match(/^peer problem.*/gm), [
+    'peer problem one # = fail  # BROADCAST-41: it is wrong',
+    'peer problem two = fail  # ELECTION-35: it is wrong',
+  ])
+  const codeOf = (now: Result) => report([now], args, {}, [must, should, 'third']).code
+  t.deepEqual(
+    [withCode(must, 'two'), withCode(should, 'one #'), withCode(other.case.name, 'two')].map(codeOf),
+    [0, 0, 1],
+  )
+})
+
+test("a code is hashed if it doesn't fit on a line, or tells how a destructive case fails", (t) => {
+  const harmful = withCode(must, 'secret')
+  for (const now of [
+    withCode(must, 'a = b #\n\uFFFD'),
+    { ...harmful, case: { ...harmful.case, destructive: '' } },
+  ]) {
+    const args = baseline(t, [now])
+    t.regex(readFileSync(args[1]!, 'utf8'), /^peer problem sha256:\w+ = fail/m)
+    t.deepEqual(
+      [args, jsonBaseline(t, [now])].map((each) => report([now], each).code),
+      [0, 0],
+    )
+  }
+})
+
+test('a problem loses its line once all failing cases have run without it', (t) => {
+  const args = baseline(t, [withCode(must, 'one'), withCode(should, 'two')])
+  const update = (...now: Result[]) => {
+    report(now, [...args, '--update'], selected, [must, should])
+    return readFileSync(args[1]!, 'utf8').match(/(?<=problem )\w+/g)
+  }
+  t.deepEqual(update(withCode(should, 'two')), ['one', 'two'])
+  const fixed = [withCode(must, 'two'), withCode(should, 'two')]
+  t.regex(report(fixed, args, selected).text, /^now passing.*\n +peer problem one\n/)
+  t.deepEqual(update(...fixed), ['two'])
+})
+
+test('--update names what it newly accepts, and the flaky cases that were steady', (t) => {
+  const args = baseline(t, [flaky, mergeResults([passes(should), fails(should)]), other])
+  const { said } = report(
+    [passes(must), fails(should), withCode(other.case.name, 'new')],
+    [...args, '--update'],
+  )
+  t.regex(
+    said,
+    /newly accepted:\n +peer case a learner says who it is = fail\n +peer problem new = fail +# BROADCAST-20/,
+  )
+  t.regex(said, /log's end always passed\n +peer case votes are repeated always failed\n/)
+})
+
+test('if the server is lost during --update, the cases that had to pass still have to', (t) => {
+  const args = baseline(t, [other, passes(must), passes(should)])
+  const before = readFileSync(args[1]!, 'utf8')
+  const { code, said } = report(
+    [other, crashes, isSkipped(should, notReached('the server went down'))],
+    [...args, '--update'],
+  )
+  t.deepEqual([code, readFileSync(args[1]!, 'utf8')], [1, before])
+  t.regex(said, /not recorded, because the server was lost.*\n +peer case TRUNC cuts the log's end = fatal\n/)
+})
+
+test('a comment stays as long as a line below it does', (t) => {
+  const lines = [
+    `peer edition = ${currentEdition}`,
+    '# both',
+    'peer case a = skip',
+    'peer case b = skip',
+    '# one',
+    'peer case c = skip',
+  ]
+  const file = temporaryFile(t, 'baseline.txt', lines.join('\n'))
+  report([passes('TREE-49: a'), passes('TREE-49: c')], ['--baseline', file, '--update'], selected, ['b'])
+  t.is(readFileSync(file, 'utf8'), `${lines[0]!}\n# both\npeer case b = skip\n`)
 })
 
 test('a new failure alone does not suggest --repeat', (t) => {
@@ -82,11 +164,15 @@ test('a new failure alone does not suggest --repeat', (t) => {
 
 test('a changed behaviour fails a run even beside a fix, but only if both runs have measured it', (t) => {
   const run = (peer: object) => ({ behaviours: { peer } })
-  const args = baseline(t, [fails(must)], run({ removesHalves: false, minSessionTimeout: 4000 }))
+  const args = baseline(
+    t,
+    [fails(must)],
+    run({ removesHalves: false, minSessionTimeout: 4000, maxConnections: 48 }),
+  )
   const changes = [
     { removesHalves: true },
     { minSessionTimeout: 1 },
-    { maxBuffer: 4096 },
+    { maxConnections: 10 },
     {},
     { tellsZxid: true },
   ]
@@ -113,15 +199,20 @@ test('--update sorts the file, and keeps comments, flaky cases and what the run 
   const results = [fails('TREE-49: c'), fails('TREE-49: b', 'x', { rule: 'WIRE-44' }), fails('TREE-49: a')]
   const update = (more = {}) => {
     t.is(
-      report([...results, passes('TREE-49: d'), passes('TREE-49: e')], ['--baseline', file, '--update'], more)
-        .code,
+      report(
+        [...results, passes('TREE-49: d'), passes('TREE-49: e')],
+        ['--baseline', file, '--update'],
+        more,
+        ['f'],
+      ).code,
       0,
     )
     return readFileSync(file, 'utf8')
   }
   const updated = ['peer case a = fail', 'peer case b = fatal  # issue 7', ...lines.slice(1)]
-  t.is(update(selected), text(...updated, 'peer case f = fail'))
-  t.is(update(), text(...updated))
+  const problem = 'peer problem TREE-49 = fail  # TREE-49: it is wrong'
+  t.is(update(selected), text(...updated, 'peer case f = fail', problem))
+  t.is(update(), text(...updated, problem))
 })
 
 test('an interrupted run is incomplete, and records nothing', (t) => {
@@ -177,8 +268,19 @@ test('a file that is no baseline of the suite is refused', (t) => {
   refused(baseline(t, [other], { suite: 'server' }), /has no results of the suite "peer"/)
   refused(file(report([other]).text), /error in line 1: expected a line such as/)
   refused(file('\npeer case a = fails'), /line 2: expected fail\|flaky.* found "fails"/)
-  refused(file('peer case a = fail\npeer case a = flaky'), /second line for "peer case a"/)
+  refused(file('peer edition = 11\npeer edition = 12'), /second line for "peer edition"/)
   refused(file('peer edition = 999'), /upgrade zoospec/)
+  refused(file('peer edition = 8'), /line 1: no release has written the edition 8; expected 11 to/)
+  for (const line of [
+    'case x = fail',
+    'behaviour x = true',
+    'feature x = missing',
+    'probe x = fail',
+    'choice x = made',
+    'edition x = 11',
+  ])
+    for (const flags of [[], ['--update']])
+      refused([...file(`peer edition = 11\npeer ${line}`), ...flags], /error in line 2: .*"x"/)
   refused(file(report([other], ['--json']).text.slice(0, 200)), /damaged JSON report/)
   refused(file('{"results":[7]}'), /damaged JSON report/)
   refused([...jsonBaseline(t, [other]), '--update'], /is a JSON report, but --update writes text/)

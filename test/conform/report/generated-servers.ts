@@ -71,6 +71,48 @@ export function generateFaults(random: Random): readonly Fault[] {
   return faults
 }
 
+/** A fault that strikes in 5 to 50 % of its chances. It draws from `random` for as long as the server runs. */
+export function generateRace(random: Random): ProxyFault {
+  const percent = 5 + random.below(46)
+  const strikes = () => random.below(100) < percent
+  const [race] = random.shuffled<ProxyFault>([
+    { id: 'lost-last-reply', drops: (_, op) => op === 'closeSession' && strikes() },
+    {
+      id: 'error-after-setData',
+      alter: (frame, op) =>
+        op === 'setData' && errorOf(frame) === ErrorCode.Ok && strikes()
+          ? withError(frame, ErrorCode.OperationTimeout)
+          : frame,
+    },
+    {
+      id: 'stale-zxid',
+      alter: (frame, op) =>
+        void (op === 'delete' && strikes() && frame.writeBigInt64BE(frame.readBigInt64BE(4) - 1n, 4)),
+    },
+    {
+      id: 'wrong-event',
+      alter: (frame, op) =>
+        void (op === 'notification' && strikes() && frame.writeInt32BE(EventType.NodeCreated, 16)),
+    },
+  ])
+  return { ...race!, id: `${race!.id} (${percent} %)` }
+}
+
+/** A deterministic bug that none of the other faults has. */
+export function generateRegression(random: Random): ProxyFault {
+  const [wrong] = random.shuffled(['create', 'delete', 'getData', 'getChildren', 'setData'])
+  return {
+    id: `system-error-for-missing-znode-in-${wrong!}`,
+    alter: (frame, op) =>
+      op === wrong && errorOf(frame) === ErrorCode.NoNode ? withError(frame, ErrorCode.SystemError) : frame,
+  }
+}
+
+function withError(frame: Buffer, err: ErrorCode): Buffer {
+  frame.writeInt32BE(err, 12)
+  return frame.subarray(0, 16)
+}
+
 /** Two mutants can't patch the same code. */
 function canCombine(faults: readonly Fault[]): boolean {
   const mutants = faults.filter(isMutant)
@@ -97,6 +139,7 @@ export async function buildServer(faults: readonly Fault[]) {
   const combined: Faults = {
     ...(Object.assign({}, ...ofProxy) as Faults),
     alter: (frame, op) => ofProxy.reduce((altered, { alter }) => alter?.(altered, op) ?? altered, frame),
+    drops: (frame, op) => ofProxy.some(({ drops }) => drops?.(frame, op)),
     isSupervised: true,
     config: { forceSync: 'no' },
   }

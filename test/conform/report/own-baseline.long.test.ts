@@ -84,7 +84,7 @@ test.serial('random programs continue after a failure that the baseline knows', 
     {
       ...inServer,
       ended: () => {},
-      baseline: baselineOf({ baseline: [file!], update: false }, { server: parsed.cases }),
+      baseline: baselineOf({ baseline: [file!], update: false }, { server: parsed.cases }, readCases),
     },
   )
   t.regex(results.at(-1)!.case.name, /random program/)

@@ -35,13 +35,23 @@ export const fails = (name: string, why = 'it is wrong', more: Partial<Deviation
 export const isSkipped = (name: string, why: string | Skip): Result =>
   skipped(caseOf(name), typeof why === 'string' ? unsuitable(why) : why)
 
-export function report(results: readonly Result[], args: readonly string[] = [], more: Partial<Run> = {}) {
+/** @param unselected the titles of the suite's other cases */
+export function report(
+  results: readonly Result[],
+  args: readonly string[] = [],
+  more: Partial<Run> = {},
+  unselected: readonly string[] = [],
+) {
   const { flags } = parseArguments(syntax, args)
   const { suite = 'peer' } = more
+  const cases = results.map((each) => each.case)
   const validating = {
     suite,
     waivers: waiversOf(flags.waive),
-    baseline: baselineOf(flags, { [suite]: results.map((each) => each.case) }),
+    baseline: baselineOf(flags, { [suite]: cases }, () => [
+      ...cases,
+      ...unselected.map((name) => ({ name })),
+    ]),
   }
   const output = kept()
   const code = printReport(
@@ -49,7 +59,7 @@ export function report(results: readonly Result[], args: readonly string[] = [],
     flags,
     output,
   )
-  return { code, text: output.text() }
+  return { code, text: output.text(), said: output.said() }
 }
 
 /** The arguments that make these results the baseline. */

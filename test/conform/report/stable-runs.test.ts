@@ -55,9 +55,12 @@ test('--repeat records a failure that comes and goes', async (t) => {
   })
   const file = newBaseline(t)
   t.is((await conform(t, failingOnce('/one'), ...cases, ...file, '--repeat', '2', '--update')).code, 0)
-  t.regex(readFileSync(file[1]!, 'utf8'), /^server case case 0 = flaky\n$/m)
+  t.regex(readFileSync(file[1]!, 'utf8'), /^server case case 0 = flaky$/m)
   t.is((await conform(t, failingOnce('/one'), ...cases, ...file)).code, 0)
-  t.is((await conform(t, failingOnce('/two'), ...cases, ...file)).code, 1)
+  const raced = await conform(t, failingOnce('/two'), ...cases, ...file)
+  t.regex(raced.text, /didn't recur.*\n +server case case 1\n[^]*: no new failure\./)
+  t.is(raced.code, 0)
+  t.is((await conform(t, failingOnce('/two', 6), ...cases, ...file)).code, 1)
 })
 
 test('a late notification has one code however late it is', async (t) => {
@@ -86,12 +89,38 @@ test('a server without a minimum timeout passes, and a lost handshake is not rec
   t.like(losing.json().behaviours, { server: { minSessionTimeout: undefined, maxSessionTimeout: 60_000 } })
 })
 
-test('a frame limit that has fallen is a regression', async (t) => {
-  const args = [...ownCases(t, 'a: create /x data=1 frame=max'), ...newBaseline(t)]
+test('limits that have fallen are regressions, although no case needs them', async (t) => {
+  const args = [...ownCases(t, 'a: create /x'), ...newBaseline(t)]
   await conform(t, {}, ...args, '--update')
-  const { code, text } = await conform(t, { config: { 'jute.maxbuffer': 4096 } }, ...args)
+  const { code, text } = await conform(t, { config: { 'jute.maxbuffer': 4096, maxClientCnxns: 10 } }, ...args)
   t.is(code, 1)
   t.regex(text, /maxBuffer \(WIRE-16\): 1048575 in the baseline, 4096 now/)
+  t.regex(text, /maxConnections \(WIRE-18\): 48 in the baseline, 10 now/)
+})
+
+test('a probe that fails at times is flaky, and the cases that it holds back still run', async (t) => {
+  const args = [...ownCases(t, 'a: create /x\na: getChildren2 /x'), ...newBaseline(t)]
+  const losingOnce = (left = 1): Faults => ({
+    alter: (frame, op) => (op === 'getChildren2' && left-- > 0 ? frame.subarray(0, 17) : frame),
+  })
+  await conform(t, losingOnce(), ...args, '--update', '--repeat', '2')
+  t.regex(readFileSync(args.at(-1)!, 'utf8'), /^server feature getChildren2 = flaky$/m)
+  const { code, json } = await conform(t, losingOnce(), ...args, '--json')
+  t.deepEqual([code, json().results.at(-1)!.outcome], [0, 'kept'])
+})
+
+test('a refused setWatches2 is one problem, and no lost notification', async (t) => {
+  const cases = ownCases(
+    t,
+    'a: create /x\nb: setWatches2 exist=/x',
+    'b: setWatches2 data=/x',
+    'b: setWatches2 child=/x',
+  )
+  // The length of the first list exceeds the request.
+  const alterRequest: Faults['alterRequest'] = (frame, op) =>
+    void (op === 'setWatches2' && frame.includes('/x') && frame.writeInt32BE(0x7fff, 16))
+  const { text } = await conform(t, { alterRequest }, ...cases)
+  t.regex(text, /^not conformant: setWatches2 fails with MarshallingError.* 3 of 3 cases affected\n/)
 })
 
 test('all valid requests run before a malformed one can stop the server', async (t) => {

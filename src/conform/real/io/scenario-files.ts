@@ -25,6 +25,12 @@ export function readShippedScenarios(): readonly ScenarioFile[] {
     .filter(({ scenario }) => isPlayable(scenario.request))
 }
 
+/** The names that a baseline may have: those of the files that zoospec ships. */
+export const listScenarioNames = (): readonly { readonly name: string }[] =>
+  ['docs/findings', 'docs/bugs']
+    .flatMap((folder) => readdirSync(join(findRoot(), folder)))
+    .map((name) => ({ name }))
+
 /** Runs a scenario up to `tries` times. Returns the run that violates a rule, or else the one that matched the most steps. */
 export async function runUntilBroken(
   { file, scenario }: ScenarioFile,

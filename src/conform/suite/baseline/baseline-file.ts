@@ -8,9 +8,10 @@ const values = {
   variant: /^\S+$/,
   behaviour: /^(true|false|\d+)$/,
   case: /^(fail|flaky|fatal|skip|untested)$/,
-  probe: /^(fail|fatal)$/,
-  feature: /^(missing|fatal)$/,
+  probe: /^(fail|flaky|fatal)$/,
+  feature: /^(missing|flaky|fatal)$/,
   choice: /^made$/,
+  problem: /^fail$/,
 }
 export type Kind = keyof typeof values
 
@@ -35,6 +36,8 @@ export interface BaselineFile {
   /** The comments above the first entry, and below the last. */
   readonly header: readonly string[]
   readonly footer: readonly string[]
+  /** The suites that were recorded before baselines listed problems. Theirs are not compared. */
+  readonly withoutProblems?: readonly Suite[]
 }
 
 export const emptyFile: BaselineFile = {
@@ -50,8 +53,11 @@ export class UnusableBaseline extends Error {
   override readonly name = 'UnusableBaseline'
 }
 
-/** Throws {@link UnusableBaseline}. */
-export function parseBaselineFile(text: string): BaselineFile {
+/** Throws {@link UnusableBaseline}. @param findError says what is wrong with an entry, if anything */
+export function parseBaselineFile(
+  text: string,
+  findError: (entry: Entry) => string | undefined,
+): BaselineFile {
   const entries = new Map<string, Entry>()
   const comments: string[] = []
   let header: readonly string[] | undefined
@@ -60,7 +66,10 @@ export function parseBaselineFile(text: string): BaselineFile {
     if (line.startsWith('#')) comments.push(line)
     if (line === '' || line.startsWith('#')) continue
     const entry = parseEntry(line)
-    if (typeof entry === 'string') throw new UnusableBaseline(`has an error in line ${at + 1}: ${entry}`)
+    const refuse = (error: string) => new UnusableBaseline(`has an error in line ${at + 1}: ${error}`)
+    if (typeof entry === 'string') throw refuse(entry)
+    const error = findError(entry)
+    if (error !== undefined) throw refuse(error)
     if (entries.has(keyOf(entry)))
       throw new UnusableBaseline(`has a second line for "${keyOf(entry)}" in line ${at + 1}; delete one`)
     header ??= comments.splice(0)
@@ -82,13 +91,26 @@ function parseEntry(line: string): Entry | string {
   return `expected ${allowed.source.replaceAll(/[$()^]/g, '').replace('\\d+', 'NUMBER')} after "=", found "${value}"`
 }
 
+/** Replaces a file's entries. A comment stays as long as any line below it does, because it may describe them all. */
+export function replaceEntries(file: BaselineFile, entries: readonly Entry[]): BaselineFile {
+  const replaced = new Map(entries.map((each) => [keyOf(each), each]))
+  const comments: string[] = []
+  for (const old of file.entries) {
+    comments.push(...(old.above ?? []))
+    const now = replaced.get(keyOf(old))
+    if (now !== undefined)
+      replaced.set(keyOf(old), { ...now, above: comments.splice(0), comment: old.comment ?? now.comment })
+  }
+  return { ...file, entries: [...replaced.values()] }
+}
+
+export const formatEntry = (each: Entry): string =>
+  `${keyOf(each)} = ${each.value}${each.comment === undefined ? '' : `  ${each.comment}`}`
+
 export function formatBaselineFile({ entries, header, footer }: BaselineFile): string {
   const order = (each: Entry) => `${each.suite} ${Object.keys(values).indexOf(each.kind)} ${each.name}`
   const lines = entries
     .toSorted((a, b) => (order(a) < order(b) ? -1 : 1))
-    .flatMap((each) => [
-      ...(each.above ?? []),
-      `${keyOf(each)} = ${each.value}${each.comment === undefined ? '' : `  ${each.comment}`}`,
-    ])
+    .flatMap((each) => [...(each.above ?? []), formatEntry(each)])
   return `${[...header, ...lines, ...footer].join('\n')}\n`
 }

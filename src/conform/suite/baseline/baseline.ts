@@ -1,20 +1,27 @@
 /**
- * The rule of `--baseline`. A run fails if a case that the baseline expects to pass doesn't pass, if the server crashes or freezes where
- * the baseline doesn't expect it, or if a recorded behaviour has changed. How a case fails is never compared.
+ * The rule of `--baseline`. A run fails if a case that should pass doesn't, if it shows a problem that the baseline doesn't list, if the
+ * server crashes or freezes unexpectedly, or if a recorded behaviour has changed. `confirm-failures.ts` has the exception for races.
  */
-import { defaultMaxBuffer } from '../../../core/wire/index.js'
-import type { Case } from '../case.js'
-import { isCrash } from '../oracle/deviation.js'
-import { findingsOf, joinFindings, preventingCause, type Result, type Suite } from '../result.js'
+import { type Deviation, isCrash } from '../oracle/deviation.js'
+import {
+  findingsOf,
+  joinFindings,
+  lackedOrFaultyFeatures,
+  preventingCause,
+  type Result,
+  type Suite,
+} from '../result.js'
 import { headingOf } from '../scripted-cases.js'
 import { ruleOfBehaviour } from '../target/behaviours.js'
 import { featuresOf } from '../target/features-of.js'
-import { type Feature, features } from '../target/target.js'
+import type { Feature } from '../target/target.js'
 import { waiverOf } from '../verdict.js'
 import { type BaselineFile, type Entry, keyOf, type Subject } from './baseline-file.js'
+import { isGone } from './obsolete-lines.js'
 import {
   bySeverity,
-  findLateness,
+  mayCrash,
+  namesOfProblem,
   needsBaseline,
   observe,
   type ObservedRun,
@@ -24,26 +31,17 @@ import {
 } from './observe.js'
 
 export interface ComparedRun extends ObservedRun {
-  /** No flag has left out a case, so what the run has not seen doesn't exist. */
-  readonly isComplete?: boolean
+  /** The keys of the cases, probes, features and behaviours whose new failure didn't recur. */
+  readonly unconfirmed?: readonly string[] | undefined
 }
 
 export interface Comparison {
   /** The run's results with their standing, and then one for each behaviour, feature or choice that has changed. */
   readonly results: readonly Result[]
-  /** The lines of the baseline whose cases, probes or features now work. */
+  readonly changed: readonly Subject[]
+  /** The lines of the baseline whose cases, probes or features now work, or whose problems are gone. */
   readonly fixed: readonly Entry[]
 }
-
-/** What the runner needs to know of a baseline. */
-export interface Expectations {
-  /** Features whose probe stops the server. */
-  readonly fatalFeatures: readonly Feature[]
-  /** Whether a case may stop the server. */
-  readonly riskOf: (each: Case) => 'safe' | 'untested' | 'fatal'
-}
-
-const mayCrash = (expected: string): boolean => expected === 'fatal' || expected === 'untested'
 
 export class Baseline {
   private readonly entries = new Map<string, Entry>()
@@ -63,16 +61,18 @@ export class Baseline {
     return this.entries.get(keyOf(subject))?.value ?? pass
   }
 
-  forSuite(suite: Suite): Expectations {
-    return {
-      fatalFeatures: (Object.keys(features) as Feature[]).filter(
-        (name) => this.expects({ suite, kind: 'feature', name }) === 'fatal',
-      ),
-      riskOf: (each) => {
-        const expected = this.expects(subjectOf(suite, each))
-        return expected === 'fatal' || expected === 'untested' ? expected : 'safe'
-      },
-    }
+  /** Whether the server is known to have a race. */
+  get hasRace(): boolean {
+    return this.file.entries.some(({ value }) => value === 'flaky')
+  }
+
+  /** Whether the server is expected to do without a feature. */
+  lacks(suite: Suite, name: string): boolean {
+    return ['missing', 'fatal'].includes(this.expects({ suite, kind: 'feature', name }))
+  }
+
+  listsProblem(suite: Suite, found: Deviation): boolean {
+    return namesOfProblem(found).some((name) => this.entries.has(keyOf({ suite, kind: 'problem', name })))
   }
 
   compare(run: ComparedRun): Comparison {
@@ -82,94 +82,104 @@ export class Baseline {
     const reported = new Set(
       cases
         .flatMap(findingsOf)
-        .flatMap((each) => (each.baseline === failsNow ? (each.deviation!.cause ?? []) : [])),
+        .flatMap((each) => (each.baseline?.standing === 'worse' ? (each.deviation?.cause ?? []) : [])),
     )
     const results = cases.map((each, at) =>
       reported.has(preventingCause(each) ?? '') ? run.results[at]! : each,
     )
+    const changes = this.findChanges(observed, run)
     const works = (each: Entry) =>
-      observed.get(keyOf(each))?.value === pass || (each.kind === 'probe' && isGone(each, observed, run))
+      observed.get(keyOf(each))?.value === pass ||
+      // With a race, a problem may be absent by chance.
+      ((each.kind === 'probe' || (each.kind === 'problem' && !this.hasRace)) &&
+        isGone(each, this.file, observed, run))
     return {
-      results: [...results, ...this.findChanges(observed, run)],
-      fixed: [...this.entries.values()].filter((each) => each.value !== 'flaky' && works(each)),
+      results: [...results, ...changes.map(({ result }) => result)],
+      changed: changes.map(({ subject }) => subject),
+      fixed: [...this.entries.values()]
+        .filter((each) => each.value !== 'flaky' && works(each))
+        .sort((a, b) => Number(a.kind === 'problem') - Number(b.kind === 'problem')),
     }
   }
 
-  /** The file for this run. What the run has not tested keeps its line, and so does a flaky case, which may behave for several runs. */
-  update(run: ComparedRun, header: readonly Entry[]): BaselineFile {
-    const observed = observe(run)
-    const entries = new Map([...this.entries].filter(([, each]) => !isGone(each, observed, run)))
-    for (const now of [...header, ...observed.values()]) {
-      const old = entries.get(keyOf(now))
-      const isKept =
-        old?.value === 'flaky'
-          ? now.value !== 'fatal'
-          : old && now.value === 'untested' && mayCrash(old.value)
-      if (!isKept) entries.set(keyOf(now), { ...old, ...now })
-    }
-    return { ...this.file, entries: [...entries.values()].filter(({ value }) => value !== pass) }
-  }
-
-  private compareCase(result: Result, { waivers }: ObservedRun): Result {
+  private compareCase(result: Result, { waivers, unconfirmed }: ComparedRun): Result {
+    const suite = result.suite!
+    const expected = this.expectsOf(result)
+    const isUnconfirmed = unconfirmed?.includes(keyOf(subjectOf(suite, result.case))) === true
     if (result.outcome !== 'failed') {
-      if ((statusOf(result, waivers) ?? pass) === pass) return result
+      // A flaky feature doesn't excuse the cases that need it.
+      const isHeldBack = lackedOrFaultyFeatures(result).some(
+        (name) => this.expects({ suite, kind: 'feature', name }) === 'flaky',
+      )
+      const isWorse = expected === pass && (isHeldBack || (statusOf(result, waivers) ?? pass) !== pass)
       const text = `expected to pass, but ${result.why ?? 'it does so only at times'}`
-      return this.expectsOf(result) === pass ? { ...result, baseline: { standing: 'worse', text } } : result
+      return isWorse && !isUnconfirmed ? { ...result, baseline: { standing: 'worse', text } } : result
     }
-    const compareFailure = (each: Result): Result => {
-      if (!needsBaseline(each, waivers)) return each
-      const [name] = findLateness(each.deviation!)
-      const expected =
-        name === undefined
-          ? this.expectsOf(result)
-          : this.expects({ suite: result.suite!, kind: 'case', name })
-      const isNew = isCrash(each.deviation!) ? !mayCrash(expected) : expected === pass
-      return { ...each, baseline: isNew ? failsNow : expected === 'untested' ? untested : known }
+    const judge = (found: Deviation): Standing => {
+      if (expected === 'untested') return untested
+      if (isCrash(found)) return mayCrash(expected) ? known : failsNow
+      const isListed = this.listsProblem(suite, found)
+      // An old baseline lists only the problems that it accepts in any case.
+      if (
+        this.file.withoutProblems?.includes(suite)
+          ? isListed || expected !== pass
+          : isListed && expected !== pass
+      )
+        return known
+      if (isUnconfirmed) return didNotRecur
+      return expected === pass ? failsNow : hasNewProblem
     }
-    return joinFindings(findingsOf(result).map(compareFailure))
+    return joinFindings(
+      findingsOf(result).map((each) =>
+        needsBaseline(each, waivers) ? { ...each, baseline: judge(each.deviation!) } : each,
+      ),
+    )
   }
 
   private expectsOf({ suite, case: of, suspects = [], omitted = [] }: Result): string {
     const [own, ...ofSuspects] = [of, ...suspects].map((each) => this.expects(subjectOf(suite!, each)))
     if (ofSuspects.some(mayCrash)) return 'fatal'
     // The baseline has not seen the case with a feature that the server has gained since.
-    const isNew = (name: Feature) =>
-      !omitted.includes(name) && this.expects({ suite: suite!, kind: 'feature', name }) !== pass
+    const isNew = (name: Feature) => !omitted.includes(name) && this.lacks(suite!, name)
     return own === pass && [...featuresOf(of)].some(isNew) ? 'fail' : own!
   }
 
-  private findChanges(observed: ReadonlyMap<string, Entry>, run: ComparedRun): readonly Result[] {
+  private findChanges(observed: ReadonlyMap<string, Entry>, run: ComparedRun) {
     const failed = new Set(run.results.map((each) => keyOf(subjectOf(each.suite!, each.case))))
     const ended = [...this.entries.values()]
-      .filter((each) => each.kind === 'choice' && isGone(each, observed, run))
+      .filter((each) => each.kind === 'choice' && isGone(each, this.file, observed, run))
       .map((each) => ({ ...each, value: 'not made' }))
     return [...observed.values(), ...ended]
       .flatMap((now) => {
         const before = this.entries.get(keyOf(now))?.value ?? valueWithoutLine(now)
         const isLostFeature = now.value === 'missing' && before === 'offered' && !failed.has(keyOf(now))
         const isChanged = ['behaviour', 'choice'].includes(now.kind) && (before ?? now.value) !== now.value
-        return isChanged || isLostFeature ? describeChange(now, before!) : []
+        return isChanged || isLostFeature ? { subject: now, result: describeChange(now, before!) } : []
       })
-      .filter((each) => waiverOf(each, run.waivers) === undefined)
+      .filter(
+        ({ subject, result }) =>
+          waiverOf(result, run.waivers) === undefined && !run.unconfirmed?.includes(keyOf(subject)),
+      )
   }
 }
 
-const failsNow = { standing: 'worse', text: 'the baseline does not expect this failure' } as const
-const known = { standing: 'known', text: 'the baseline expects this case to fail' } as const
-const untested = { standing: 'added', text: 'the baseline has not tested this case' } as const
+type Standing = NonNullable<Result['baseline']>
 
-/** Whether a run shows that a line is obsolete by not observing it. A probe has a result only if it fails. */
-function isGone(entry: Entry, observed: ReadonlyMap<string, Entry>, run: ComparedRun): boolean {
-  const own = run.results.filter(({ suite }) => suite === entry.suite)
-  if (own.length === 0 || entry.value === 'flaky' || observed.has(keyOf(entry))) return false
-  if (entry.kind !== 'case')
-    return entry.kind === 'probe' || (entry.kind === 'choice' && run.isComplete === true)
-  return run.isComplete === true && !own.some((each) => subjectOf(entry.suite, each.case).name === entry.name)
+const failsNow: Standing = { standing: 'worse', text: 'the baseline does not expect this failure' }
+const hasNewProblem: Standing = {
+  standing: 'worse',
+  text: 'this case was failing already, but the baseline does not list this problem. A fix may have uncovered it',
 }
+const known: Standing = { standing: 'known', text: 'the baseline expects this case to fail' }
+const didNotRecur: Standing = {
+  standing: 'known',
+  text: 'this failure did not recur, and the server is known to have a race',
+}
+const untested: Standing = { standing: 'added', text: 'the baseline has not tested this case' }
 
-/** Undefined for a behaviour that the baseline has not measured. The suite only notices a frame limit that is below the default. */
-function valueWithoutLine({ kind, name }: Subject): string | undefined {
-  if (kind === 'behaviour') return name === 'maxBuffer' ? `${defaultMaxBuffer}` : undefined
+/** Undefined for a behaviour that the baseline has not measured. */
+function valueWithoutLine({ kind }: Subject): string | undefined {
+  if (kind === 'behaviour') return undefined
   return kind === 'feature' ? 'offered' : 'not made'
 }
 

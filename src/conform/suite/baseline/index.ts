@@ -4,9 +4,9 @@ export {
   emptyFile,
   type Entry,
   formatBaselineFile,
-  keyOf,
   UnusableBaseline,
 } from './baseline-file.js'
 export { Baseline } from './baseline.js'
 export { findCurrentName, findCurrentTitles } from './earlier-titles.js'
-export { currentEdition, isJson, loadBaseline } from './load-baseline.js'
+export { isJson, loadBaseline, type SuiteCases } from './load-baseline.js'
+export { updateBaseline } from './update-baseline.js'

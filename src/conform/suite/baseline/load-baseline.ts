@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { anyObject, checkShape, someFields } from '../../../base/text/check-shape.js'
 import { isCrash } from '../oracle/deviation.js'
 import { idOf, type Suite, suites } from '../result.js'
-import { features } from '../target/target.js'
+import { findProbedFeature } from '../target/failed-probe.js'
 import {
   type BaselineFile,
   emptyFile,
@@ -15,7 +15,8 @@ import {
   UnusableBaseline,
 } from './baseline-file.js'
 import { findCurrentName, findCurrentTitles } from './earlier-titles.js'
-import { findLateness } from './observe.js'
+import { findUnknownName } from './known-names.js'
+import { namesOfProblem } from './observe.js'
 
 /**
  * The ids of the cases that each edition has added, from edition 11 on. An ensemble runs those of `server`. Begin a new edition when you add cases, so that they fail no
@@ -33,31 +34,62 @@ const addedCases: readonly Partial<Record<Suite, readonly string[]>>[] = [
       ),
     ],
   },
+  { server: ['a znode that replaces an empty container is not reaped in its place'] },
 ]
+/** It is also the first that was written as text. */
 const firstListedEdition = 11
+const firstEditionWithProblems = 12
+
+/** Until then, these lines accepted a late notification in any case. */
+const latenessLines = ['a write', 'setWatches'].map((event) => `notifications arrive in time after ${event}`)
+const lateness = { kind: 'problem', name: 'notification-late', value: 'fail' } as const
+
+/** The ids of a suite's cases. */
+export interface SuiteCases {
+  /** A report from before {@link addedCases} says nothing about those that it lacks. */
+  readonly listSelected: (suite: Suite) => readonly string[]
+  /** Whether the suite has a case, whichever the run selects. */
+  readonly exists: (suite: Suite, id: string) => boolean
+}
 
 export const currentEdition = firstListedEdition + addedCases.length - 1
 
 export const isJson = (text: string): boolean => text.trimStart().startsWith('{')
 
-/**
- * Throws {@link UnusableBaseline}.
- * @param listIds the ids of a suite's cases. A report from before {@link addedCases} says nothing about those that it lacks
- */
-export function loadBaseline(text: string, listIds: (suite: Suite) => readonly string[]): BaselineFile {
-  const file = isJson(text) ? { ...emptyFile, entries: convertReport(text) } : parseBaselineFile(text)
-  const entries = file.entries.flatMap((each) =>
-    each.kind === 'case' ? findCurrentTitles(each.name).map((name) => ({ ...each, name })) : each,
-  )
+/** Throws {@link UnusableBaseline}. */
+export function loadBaseline(text: string, cases: SuiteCases): BaselineFile {
+  const file = isJson(text)
+    ? { ...emptyFile, entries: convertReport(text) }
+    : parseBaselineFile(text, (each) => findError(each, cases))
+  const entries = file.entries.flatMap(translate)
+  const editions = entries.filter(({ kind }) => kind === 'edition')
   const listed = new Set(entries.map(({ suite, name }) => `${suite} ${name}`))
-  const added = entries
-    .filter(({ kind }) => kind === 'edition')
-    .flatMap(({ suite, value }) =>
-      (Number(value) < firstListedEdition - 1 ? listIds(suite) : listAddedSince(Number(value), suite))
-        .filter((name) => !listed.has(`${suite} ${name}`))
-        .map((name): Entry => ({ suite, kind: 'case', name, value: 'untested' })),
+  const added = editions.flatMap(({ suite, value }) =>
+    (Number(value) < firstListedEdition - 1
+      ? cases.listSelected(suite)
+      : listAddedSince(Number(value), suite)
     )
-  return { ...file, entries: [...entries.filter(({ value }) => value !== 'pass'), ...added] }
+      .filter((name) => !listed.has(`${suite} ${name}`))
+      .map((name): Entry => ({ suite, kind: 'case', name, value: 'untested' })),
+  )
+  const withoutProblems = editions
+    .filter(({ value }) => Number(value) < firstEditionWithProblems)
+    .map(({ suite }) => suite)
+  return { ...file, withoutProblems, entries: [...entries.filter(({ value }) => value !== 'pass'), ...added] }
+}
+
+function translate(entry: Entry): readonly Entry[] {
+  if (entry.kind !== 'case') return [entry]
+  if (latenessLines.includes(entry.name)) return [{ ...entry, ...lateness }]
+  return findCurrentTitles(entry.name).map((name, at) => ({ ...entry, name, ...(at > 0 && { above: [] }) }))
+}
+
+function findError(entry: Entry, cases: SuiteCases): string | undefined {
+  if (entry.kind === 'edition' && Number(entry.value) < firstListedEdition)
+    return `no release has written the edition ${entry.value}; expected ${firstListedEdition} to ${currentEdition}. It counts the suite's cases, and is not the spec's edition`
+  return translate(entry)
+    .map((each) => findUnknownName(each, cases.exists))
+    .find(Boolean)
 }
 
 function listAddedSince(edition: number, suite: Suite): readonly string[] {
@@ -128,13 +160,18 @@ function convertReport(json: string): readonly Entry[] {
     const { suite = inferSuite(target), name, file, outcome, why, omitted, further } = result
     const lacked = /^the server does not offer (.*)/.exec(why)?.[1]!.split(', ') ?? []
     for (const each of [...omitted, ...lacked]) add(suite, 'feature', each, 'missing')
-    for (const each of [result, ...further].flatMap(findLateness)) add(suite, 'case', each, 'flaky')
+    for (const each of outcome === 'broken' ? [result, ...further] : []) {
+      const isListed = edition >= firstEditionWithProblems ? !isCrash(each) : each.code === lateness.name
+      const [problem] = namesOfProblem({ rule: each.rule, code: each.code || each.rule })
+      if (isListed) entries.push({ suite, kind: 'problem', name: problem!, value: 'fail' })
+    }
     const isFatal = [result, ...further].some(isCrash)
-    const feature = findProbedFeature(name)
+    const feature = findProbedFeature(idOf(name))
     if (file.startsWith('src/conform/suite/target/')) {
       if (outcome !== 'broken') continue
-      if (feature === undefined) add(suite, 'probe', name, isFatal ? 'fatal' : 'fail')
-      else add(suite, 'feature', feature, isFatal ? 'fatal' : 'missing')
+      const value = isFatal ? 'fatal' : result.isIntermittent ? 'flaky' : undefined
+      if (feature === undefined) add(suite, 'probe', name, value ?? 'fail')
+      else add(suite, 'feature', feature, value ?? 'missing')
     } else if (isFatal || inOutages.has(name)) add(suite, 'case', name, 'fatal')
     else if (outcome === 'skipped')
       add(suite, 'case', name, why.startsWith('not reached: the server ') ? 'untested' : 'skip')
@@ -187,13 +224,4 @@ function parseObject(json: string): object {
 function inferSuite({ addresses, tickTime, port }: Readonly<Record<string, unknown>>): Suite {
   if (port !== undefined) return Array.isArray(addresses) && addresses.length > 1 ? 'ensemble' : 'server'
   return tickTime === undefined ? 'client' : 'peer'
-}
-
-function findProbedFeature(name: string): string | undefined {
-  const id = idOf(name)
-  if (id === 'a session can be resumed') return 'resumption'
-  return Object.entries(features).find(
-    ([feature, operations]) =>
-      id === `${operations.split(', ')[0]!} is answered` || id === `${feature} is offered`,
-  )?.[0]
 }

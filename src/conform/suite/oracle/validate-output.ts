@@ -33,6 +33,8 @@ export function unexpectedOutput(
   field?: DifferingField,
 ): DeviationError {
   const { expected } = spec
+  const refused = findRefusedSetWatches(spec, from, output, head)
+  if (refused !== undefined) return unexpectedOutput(spec, from, output, refused)
   const found = head && expected.mismatch(head, output)
   const due = found?.due.map(withAnyTime) ?? []
   const deviates = (why: string, { rule, code, cause }: Mistake) =>
@@ -86,6 +88,23 @@ export function unexpectedOutput(
     return deviates(found.why, mistake)
   const request = from.requests.get(head.output.reply.xid)
   return deviates(found.why, refineMulti(mistake, request, output.reply, head.output.reply))
+}
+
+/** SERVICE-43: missed changes are due before the reply to `setWatches`. If that request is refused, its reply is wrong, and no notification is lost. */
+function findRefusedSetWatches(
+  { expected }: ParallelSpec,
+  from: CaseClient,
+  output: ServiceOutput,
+  head: ExpectedOutput | undefined,
+): ExpectedOutput | undefined {
+  if (head?.output.type !== 'notification' || !head.rules.includes('SERVICE-43')) return undefined
+  const due = expected.awaited(from.id).find((each) => each.type === 'reply')
+  if (due === undefined) return undefined
+  const isRefused =
+    output.type === 'reply'
+      ? output.reply.xid === due.reply.xid && output.reply.err !== due.reply.err
+      : output.type === 'closed'
+  return isRefused ? { ...head, output: due } : undefined
 }
 
 const unexpectedCauses: Readonly<Record<ServiceOutput['type'], string>> = {

@@ -23,7 +23,7 @@ export interface Run
       | 'results'
       | 'unselected'
       | 'leftOut'
-      | 'without'
+      | 'unconfirmed'
       | 'seconds'
       | 'isPartial'
       | 'outages'
@@ -39,26 +39,30 @@ export interface Criteria {
   readonly baseline?: Baseline | undefined
   /** Whether the user asks if the server is Essential. Other classes then don't count. */
   readonly isOfEssential?: boolean
+  /** The features of `--without`. */
+  readonly without?: readonly string[] | undefined
+  /** Whether the results become the baseline, which then expects all their failures. */
+  readonly isUpdating?: boolean
 }
 
-type RunResults = Criteria & Pick<Run, 'results'>
+type RunResults = Criteria & Pick<Run, 'results' | 'unconfirmed'>
 
 /** The results with their suite, their class and their waivers. */
-function classify({ suite, results, waivers, isOfEssential }: RunResults): readonly Result[] {
+export function classify({ suite, results, waivers, isOfEssential }: RunResults): readonly Result[] {
   const inSuite = suite === undefined ? results : results.map((each) => ({ ...each, suite }))
   return shareWaivers(isOfEssential === true ? inSuite.map(markOtherClasses) : inSuite, waivers)
 }
 
 /** The results with their suite, and their standing against the baseline. */
 export function compared(run: RunResults): readonly Result[] {
-  const { baseline, waivers } = run
+  const { baseline, waivers, unconfirmed } = run
   const results = classify(run)
-  return (baseline?.compare({ results, waivers }).results.slice(0, results.length) ?? results).map((each) =>
-    withWorstFirst(each, waivers),
-  )
+  return (
+    baseline?.compare({ results, waivers, unconfirmed }).results.slice(0, results.length) ?? results
+  ).map((each) => withWorstFirst(each, waivers))
 }
 
-export const prepareComparison = (run: Run): ComparedRun => ({
+export const prepareComparison = (run: Run): Run & ComparedRun => ({
   ...run,
   results: classify(run),
   isComplete: run.isPartial !== true && run.unselected?.isNarrowed !== true,
@@ -97,7 +101,11 @@ export function buildReport(run: Run, readFindings: () => ReadonlyMap<string, Wa
     notTested: findNotTested(cases),
     pairs: countPairs(cases),
     repeats: run.repeats,
-    ...(comparison && { fixed: comparison.fixed }),
+    ...(comparison && {
+      fixed: comparison.fixed,
+      unconfirmed: run.unconfirmed,
+      comparesProblems: !cases.some(({ suite }) => baseline!.file.withoutProblems?.includes(suite!)),
+    }),
     ...(results.some(({ deviation }) => deviation) && { findings: readFindings() }),
   }
   const counted = { ...report, statuses: findStatuses(report) }

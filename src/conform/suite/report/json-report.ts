@@ -45,6 +45,7 @@ export function jsonReport(run: Report): string {
     problems: listProblems(run),
     repeats: run.repeats,
     fixed: run.fixed?.map(keyOf),
+    unconfirmed: run.unconfirmed,
     outages: outages.map(({ suite, text, isPermanent, cases }) => ({
       suite,
       why: `the server ${text}`,

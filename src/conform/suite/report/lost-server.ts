@@ -1,6 +1,6 @@
 /** The advice of `terminal-report.ts` after the server under test crashed or hung: the cases in flight, and the command for the next run. */
 import { commandWord } from '../../../base/text/shell-word.js'
-import type { Report } from './report.js'
+import { exitCodeOf, type Report } from './report.js'
 import { isCrash } from '../oracle/deviation.js'
 
 export const casesInFlight = ({ outages = [] }: Report): readonly string[] =>
@@ -16,7 +16,8 @@ export function adviseNextRun(report: Report): readonly string[] {
     `restart the server; this command ${purpose}, and deletes the suite's leftovers:`,
     `  ${formatCommand(words)}`,
   ]
-  if (args.includes('--update')) return advice('runs the fatal case last, records the rest', args)
+  if (args.includes('--update') && exitCodeOf(report) === 0)
+    return advice('runs the fatal case last, records the rest', args)
   const [fatalCase, ...others] = casesInFlight(report)
   if (others.length > 0)
     return advice(

@@ -1,7 +1,8 @@
 /** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
 import { amount, numbered } from '../../../base/text/format-numbers.js'
 import { isCrash } from '../oracle/deviation.js'
-import { findingsOf, lackedFeatures } from '../result.js'
+import { findingsOf, lackedFeatures, type Result } from '../result.js'
+import { waiverOf } from '../verdict.js'
 import { scoreClasses } from './class-scores.js'
 import { formatCommand } from './lost-server.js'
 import { countCases, type Problem, type Standing } from './problems.js'
@@ -31,6 +32,13 @@ export function formatVerdict(report: Report): string {
     .some(({ deviation }) => deviation && isCrash(deviation))
   if (hasCrashed && exitCodeOf(report) === 0) return 'no new failure, but the server crashed or froze'
   const isComplete = (findEssential(report)?.missing.length ?? 0) === 0
+  // A waived failure is compatible with the verdict on an entire class, which names its deviations.
+  const isAccepted = (each: Result) =>
+    each.baseline !== undefined || (!isComplete && waiverOf(each, report.waivers) !== undefined)
+  const hasAccepted = report.results
+    .flatMap(findingsOf)
+    .some((each) => each.deviation !== undefined && isAccepted(each))
+  if (hasAccepted && exitCodeOf(report) === 0) return 'no new failure'
   return isComplete ? report.verdict : report.verdict.replace(/^conformant/, 'passed')
 }
 

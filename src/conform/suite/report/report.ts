@@ -40,6 +40,10 @@ export interface Report {
   readonly pairs?: readonly PairCoverage[]
   /** With a baseline: its lines whose cases, probes or features now work. */
   readonly fixed?: readonly Entry[]
+  /** With a baseline: the cases, probes, features and behaviours whose new failure didn't recur, by their keys. */
+  readonly unconfirmed?: readonly string[] | undefined
+  /** With a baseline: whether it is recent enough to list problems. */
+  readonly comparesProblems?: boolean
   /** With `--repeat`: the number of runs, which is lower if the server was lost. */
   readonly repeats?: number | undefined
   readonly outages?: readonly SuiteOutage[] | undefined

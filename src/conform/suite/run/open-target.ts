@@ -374,7 +374,7 @@ export class OpenTarget implements AsyncDisposable {
 const minCasesPerSpare = 3
 
 /** Enough for the default of 12 concurrent cases, with 4 connections each. */
-const maxConnections = 48
+export const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */
 const minReplyTimeout = 3000
@@ -383,7 +383,7 @@ const minReplyTimeout = 3000
 const ownReplyTimeout = ({ replyTimeout = defaultReplyTimeout }: TargetOptions): number =>
   Math.max(replyTimeout, minReplyTimeout)
 
-const ownSessionTimeout = 40_000
+export const ownSessionTimeout = 40_000
 
 /** How long running cases may continue after an interruption, in milliseconds. */
 const finishingTime = 2000

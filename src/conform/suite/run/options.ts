@@ -1,6 +1,6 @@
 /** The options of one conformance run against a server or an ensemble (the "target"). */
 import type { Coverage } from '../../../compare/traces/rule-coverage.js'
-import type { Expectations } from '../baseline/baseline.js'
+import type { SuiteCriteria } from '../confirm-failures.js'
 import type { Result } from '../result.js'
 import type { Case } from '../case.js'
 import type { FirstSession } from '../first-session.js'
@@ -38,7 +38,7 @@ export interface TargetOptions {
   readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */
   readonly onOutage?: (outage: Outage) => void
-  /** @internal Collects what the probes measure, however often the target is opened. */
+  /** @internal Collects what the probes measure, on this target and its spares. */
   readonly measured?: Measurements
   /** @internal Notes the cases that are running. */
   readonly running?: RunningCases
@@ -56,8 +56,10 @@ export interface SuiteOptions extends TargetOptions {
   readonly races?: number
   /** @internal How often all cases run. */
   readonly repeat?: number
-  /** @internal The baseline's view of this suite. */
-  readonly expected?: Expectations | undefined
+  /** @internal Its baseline decides which cases run last, and whether a new failure has to recur. */
+  readonly criteria?: SuiteCriteria
+  /** @internal Whether to measure the limits of frames and connections, even if no case needs them. */
+  readonly measuresLimits?: boolean
 }
 
 export const defaultAtOnce = 12

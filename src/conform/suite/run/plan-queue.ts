@@ -1,11 +1,12 @@
 /** The order of the cases, as plain data. These functions are pure, and `run-suite.ts` runs what they return. */
+import { subjectOf } from '../baseline/observe.js'
 import { classOfCase } from '../case-class.js'
 import { type CaseRarity, isValid, rarityOf } from '../case-rarity.js'
 import { type Case, hasFixedCourse, serverActionsOf, waits } from '../case.js'
 import { isOfSizes } from '../generated/generated-cases.js'
 import { linesFor, setsInterval } from '../target/case-settings.js'
 import { featuresOf } from '../target/features-of.js'
-import type { Feature } from '../target/target.js'
+import { type Feature, features } from '../target/target.js'
 import type { SuiteOptions, TargetOptions } from './options.js'
 
 /** Cases that share connections and probes. */
@@ -17,9 +18,11 @@ export interface Phase {
   readonly isOneAtATime?: boolean
   /** Whether a crash is expected. Then all its cases are suspects for one that no single case is blamed for. */
   readonly mayCrash?: boolean
+  readonly measuresLimits?: boolean
 }
 
 export type QueueEntry =
+  | { readonly kind: 'measure limits' }
   | { readonly kind: 'probe'; readonly operations: 'ordinary' | 'all' }
   | {
       readonly kind: 'in turns' | 'together' | 'one by one' | 'combinations'
@@ -28,20 +31,33 @@ export type QueueEntry =
   | { readonly kind: 'start spares' | 'on any target'; readonly cases: CaseQueue<Case> }
 
 /** Orders the cases so that a crash which the baseline expects can prevent no case that has to pass. */
-export function planPhases(cases: readonly Case[], { expected, repeat = 1 }: SuiteOptions): readonly Phase[] {
-  const untried = expected?.fatalFeatures ?? []
-  const { safe, untested, fatal } = Object.groupBy(cases, (each) =>
-    untried.some((name) => featuresOf(each).has(name)) ? 'fatal' : (expected?.riskOf(each) ?? 'safe'),
-  )
-  const phases = [
+export function planPhases(
+  cases: readonly Case[],
+  { criteria, repeat = 1, measuresLimits }: SuiteOptions,
+): readonly Phase[] {
+  const { baseline, suite = 'server' } = criteria ?? {}
+  const isFatal = (kind: 'feature' | 'probe', name: string) =>
+    baseline?.expects({ suite, kind, name }) === 'fatal'
+  const untried = (Object.keys(features) as Feature[]).filter((name) => isFatal('feature', name))
+  const { safe, untested, fatal } = Object.groupBy(cases, (each) => {
+    const expected = untried.some((name) => featuresOf(each).has(name))
+      ? 'fatal'
+      : baseline?.expects(subjectOf(suite, each))
+    return expected === 'fatal' || expected === 'untested' ? expected : 'safe'
+  })
+  // The probes run even without a case.
+  const [first = { cases, untried }, ...later] = [
     { cases: safe ?? [], untried },
     { cases: untested ?? [], untried, mayCrash: true },
     { cases: fatal ?? [], mayCrash: true, isOneAtATime: true },
   ]
     .flatMap((phase) => (repeat === 1 ? [phase] : splitOffUnusual(phase)))
     .filter((phase) => phase.cases.length > 0)
-  // The probes run even without a case.
-  return phases.length > 0 ? phases : [{ cases, untried }]
+  if (measuresLimits !== true) return [first, ...later]
+  // A crash that no case was blamed for may be that of a long frame, or of many connections.
+  return isFatal('probe', 'the server keeps serving')
+    ? [first, ...later, { cases: [], untried, measuresLimits }]
+    : [{ ...first, measuresLimits }, ...later]
 }
 
 /** Unusual requests are the most likely to stop a server, so they wait until all repeats of the other cases have ended. */
@@ -51,12 +67,13 @@ const splitOffUnusual = (phase: Phase): readonly Phase[] => [
 ]
 
 /** A case that is listed twice runs again only if it was skipped before all operations were probed. */
-export function planQueue({ cases }: Phase, options: TargetOptions): readonly QueueEntry[] {
+export function planQueue({ cases, measuresLimits }: Phase, options: TargetOptions): readonly QueueEntry[] {
   const groups = Object.groupBy(cases, (each) => groupOf(each, options))
   const { combinations = [], exclusive = [], sizes = [], shared = [] } = groups
   const isEssential = (each: Case) => Number(classOfCase(each) === 'Essential')
   const sharedOf = (...rarities: CaseRarity[]) =>
     rarities.flatMap((rarity) => withRarity(shared, rarity).sort((a, b) => isEssential(b) - isEssential(a)))
+  const limits: QueueEntry[] = measuresLimits === true ? [{ kind: 'measure limits' }] : []
   const withRestarts = (): QueueEntry[] => {
     // The first stays on the main target, so that its restart has to recover the writes of all concurrent cases.
     const queue = new CaseQueue(exclusive.slice(1), (each) => linesFor(each, options))
@@ -68,6 +85,7 @@ export function planQueue({ cases }: Phase, options: TargetOptions): readonly Qu
       { kind: 'on any target', cases: queue },
       { kind: 'combinations', cases: combinations },
       { kind: 'one by one', cases: sizes },
+      ...limits,
     ]
   }
   // A server that can't be restarted gets the riskiest requests last.
@@ -80,6 +98,7 @@ export function planQueue({ cases }: Phase, options: TargetOptions): readonly Qu
     { kind: 'one by one', cases: exclusive.filter(isValid) },
     { kind: 'combinations', cases: combinations.filter(isValid) },
     { kind: 'one by one', cases: sizes },
+    ...limits,
     ...(['unusual', 'malformed'] as const).flatMap((rarity): QueueEntry[] => [
       { kind: 'combinations', cases: withRarity(combinations, rarity) },
       ...share(sharedOf(rarity)),
@@ -87,7 +106,7 @@ export function planQueue({ cases }: Phase, options: TargetOptions): readonly Qu
     ]),
   ]
   return (options.control === undefined ? cautiously() : withRestarts()).filter(
-    (entry) => entry.kind === 'probe' || entry.cases.length > 0,
+    (entry) => !('cases' in entry) || entry.cases.length > 0,
   )
 }
 

@@ -11,7 +11,8 @@ import { type RandomRun, runRandom } from './run-random.js'
 import { runSuite } from './run-suite.js'
 import type { Outage } from './supervisor.js'
 
-export interface TargetRun extends TargetSetup, Pick<RandomRun, 'random' | 'isUpdating'> {
+export interface TargetRun extends TargetSetup, Pick<RandomRun, 'random'> {
+  readonly isUpdating: boolean
   readonly isOfEssential: boolean
   readonly cases: readonly Case[]
   readonly waivers: Waivers
@@ -29,6 +30,7 @@ interface TargetOutcome {
   readonly results: readonly Result[]
   readonly repeats?: number | undefined
   readonly behaviours: Behaviours
+  readonly unconfirmed?: readonly string[] | undefined
   readonly outages: readonly Outage[]
   readonly isPartial: boolean
 }
@@ -47,16 +49,15 @@ export async function runOnTarget(
     // Ctrl-C ends the servers too.
     if (run.options.signal?.aborted !== true) outages.push(outage)
   }
-  const measured = { behaviours: {}, notificationDelay: 0 }
-  const options = { ...run.options, onOutage, measured }
+  const options = { ...run.options, onOutage }
+  const criteria = { ...run, suite, baseline, without: options.without }
   const results: Result[] = []
   let known: Omit<TargetOutcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results }
   try {
-    const expected = baseline?.forSuite(suite)
     const found = await runSuite(
       run.addresses,
       run.cases,
-      { ...options, expected, ended: listeners.ended },
+      { ...options, criteria, measuresLimits: true, ended: listeners.ended },
       spares,
     )
     const { minSessionTimeout, maxSessionTimeout } = found.target.settings
@@ -64,11 +65,15 @@ export async function runOnTarget(
     known = {
       ...known,
       target: { minSessionTimeout, maxSessionTimeout, missing: [...found.target.missing] },
-      behaviours: measured.behaviours,
+      behaviours: { ...found.measured!.behaviours },
+      unconfirmed: found.unconfirmed,
       repeats: (options.repeat ?? 1) > 1 ? found.repeats : undefined,
     }
     if (run.random.milliseconds > 0)
-      await runRandom({ ...run, ...listeners, options, suite, baseline }, results)
+      await runRandom(
+        { ...criteria, ...listeners, options: { ...options, measured: found.measured! } },
+        results,
+      )
     return { ...known, isPartial: false }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error

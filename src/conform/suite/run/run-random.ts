@@ -18,8 +18,6 @@ export interface RandomRun extends Criteria {
   readonly options: SuiteOptions
   /** Duration of random programs; 0 runs none. */
   readonly random: { readonly seed: number; readonly milliseconds: number }
-  /** Whether the results become the baseline, which then expects all failures of the cases. */
-  readonly isUpdating: boolean
   readonly ended: (result: Result) => void
   readonly programEnded?: (programs: number) => void
 }
@@ -67,7 +65,7 @@ export async function runRandom(run: RandomRun, results: Result[]): Promise<void
   results.push(...findUnblamedOutages(results.slice(earlier), hasCrash ? [] : outages, kind.isEnsemble))
 }
 
-/** A random program has no line in a baseline. The search continues past what an expected failure of this run has shown. */
+/** A random program has no line in a baseline. The search continues past the problems that it lists, or that an expected failure of this run has shown. */
 function recognizeKnown(run: RandomRun, failures: readonly Result[]): (program: Result) => boolean {
   const expected = compared({ ...run, results: failures })
     .flatMap(findingsOf)
@@ -77,6 +75,7 @@ function recognizeKnown(run: RandomRun, failures: readonly Result[]): (program: 
     return findingsOf(result).every(
       (each) =>
         each.isOutsideClass === true ||
+        run.baseline?.listsProblem(each.suite!, each.deviation!) === true ||
         [each.deviation!, ...(each.deviation!.symptoms ?? [])].some((found) =>
           expected.includes(wayOf(found)),
         ) ||

@@ -1,9 +1,10 @@
 /**
  * The test runner of `zoospec conform`. It runs the cases in the order of `plan-queue.ts`, and has every loop that runs a case again:
- * repeats, races, outages, rotations and doubtful failures.
+ * repeats, new failures of a server with a race, racing cases, outages, rotations and doubtful failures.
  */
 import { type Case, hasRace, serverActionsOf, serversOf, waits } from '../case.js'
 import { Barrier } from '../combinations/barrier.js'
+import { confirmFailures } from '../confirm-failures.js'
 import { mergeResults } from '../merge-repeats.js'
 import { cannotStart, causedOutage, metOutage } from '../outage-results.js'
 import { findingsOf, joinFindings, ranToEnd, type Result, skipped } from '../result.js'
@@ -12,12 +13,13 @@ import { reduceCase } from '../target/omit-features.js'
 import type { Address, SpareTarget } from '../target/target.js'
 import { succeeds } from '../with-limit.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
+import { measureLimits } from './measure-limits.js'
 import { type OpenTarget, openTarget } from './open-target.js'
 import type { SuiteOptions } from './options.js'
-import { needsTargetAlone, planPhases, planQueue, type QueueEntry } from './plan-queue.js'
+import { needsTargetAlone, type Phase, planPhases, planQueue, type QueueEntry } from './plan-queue.js'
 import { runCombinations } from './run-combinations.js'
 import { type CaseAttempt, runOnce, skippedAttempt } from './run-once.js'
-import { RepeatResults, SuiteResults, type SuiteRun } from './suite-results.js'
+import { type RepeatResults, SuiteResults, type SuiteRun } from './suite-results.js'
 import type { Turn } from './supervisor.js'
 
 /** The tries of a case, and of a batch, whose failure is doubtful because the suite or the target was too slow. */
@@ -37,15 +39,24 @@ export async function runSuite(
   const addresses = [where].flat()
   // Results are kept by their case, and a caller may list one twice.
   const cases = given.map((each, at) => (given.indexOf(each) === at ? each : { ...each }))
-  const results = new SuiteResults(cases)
-  for (const phase of planPhases(cases, options))
-    for (let left = options.repeat ?? 1; left > 0 && !results.isTargetLost; left--) {
-      const repeat = new RepeatResults(phase, options, addresses.length > 1)
-      await runPhase(addresses, repeat, options, spares).then(
-        () => results.add(repeat),
-        (error: unknown) => results.loseTargetOrThrow(repeat, error),
-      )
-    }
+  const results = new SuiteResults(cases, addresses.length > 1)
+  const runRepeat = (phase: Phase, own: SuiteOptions) => {
+    const repeat = results.begin(phase, own)
+    return runPhase(addresses, repeat, own, spares).then(
+      () => results.end(repeat),
+      (error: unknown) => results.loseTargetOrThrow(repeat, error),
+    )
+  }
+  for (const phase of planPhases(cases, options)) {
+    if (results.isTargetLost) break
+    for (let left = options.repeat ?? 1; left > 0 && !results.isTargetLost; left--)
+      results.add(phase, await runRepeat(phase, options))
+    // A later phase may stop the server, so a new failure has to recur now.
+    const confirmation = await confirmFailures(results.of(phase), options.criteria, (again) =>
+      runRepeat({ ...phase, cases: again }, { ...options, ended: () => {} }),
+    )
+    results.confirm(phase, confirmation)
+  }
   return results.merge()
 }
 
@@ -61,6 +72,7 @@ async function runPhase(
   await using target = await openTarget(addresses, {
     ...options,
     cases: phase.cases,
+    measured: results.measured,
     without: [...(options.without ?? []), ...(phase.untried ?? [])],
     ...(phase.isOneAtATime && { atOnce: 1 }),
     onOutage: (outage) => results.addOutage(outage),
@@ -78,6 +90,8 @@ async function runEntry(
   switch (entry.kind) {
     case 'probe':
       return results.addProbes(await target.probe(entry.operations), entry.operations)
+    case 'measure limits':
+      return measureLimits(target)
     case 'start spares':
       return target.startSpares(spares, entry.cases.length, (spare) =>
         runEntry({ ...entry, kind: 'on any target' }, spare, results),

@@ -1,9 +1,12 @@
 /** Collects the results of `run-suite.ts`, and merges those of its phases and repeats. */
 import { UnusableTarget } from '../../io/unusable-target.js'
 import type { Case } from '../case.js'
+import type { Confirmation, Observation } from '../confirm-failures.js'
+import { type Measurements, mergeBehaviours } from '../target/behaviours.js'
+import { isProbe } from '../target/failed-probe.js'
 import { mergeRepeats } from '../merge-repeats.js'
 import { findMissingFeatures } from '../missing-features.js'
-import { reusesZxid } from '../oracle/deviation.js'
+import { isCrash, reusesZxid } from '../oracle/deviation.js'
 import { qualifyLateExpiries } from '../oracle/ended-sessions.js'
 import { findUnblamedOutages, lostServer } from '../outage-results.js'
 import { findingsOf, type Result, skipped } from '../result.js'
@@ -23,9 +26,11 @@ export interface SuiteRun {
   readonly results: readonly Result[]
   /** @internal How often the first phase has run. */
   readonly repeats?: number
+  /** @internal */
+  readonly measured?: Measurements
+  /** @internal The keys in the baseline of what has failed, but not again. */
+  readonly unconfirmed?: readonly string[]
 }
-
-type Findings = Pick<SuiteRun, 'faults' | 'results'>
 
 /** The results of one pass through a phase. */
 export class RepeatResults {
@@ -40,6 +45,7 @@ export class RepeatResults {
     readonly phase: Phase,
     private readonly options: SuiteOptions,
     private readonly isEnsemble: boolean,
+    readonly measured: Measurements,
   ) {}
 
   get hasReusedZxid(): boolean {
@@ -73,7 +79,7 @@ export class RepeatResults {
   }
 
   /** Cases that are still running no longer count. */
-  close(): Findings {
+  close(): Observation {
     this.isClosed = true
     const { cases, untried = [], mayCrash } = this.phase
     const results = cases.map((each) => this.results.get(each) ?? skipped(each, interrupted))
@@ -81,64 +87,114 @@ export class RepeatResults {
     const probes = [...(this.probed?.faults ?? []), ...missing]
     const unblamed = findUnblamedOutages([...probes, ...results], this.outages, this.isEnsemble)
     const suspect = (each: Result) => (mayCrash && each.suspects ? { ...each, suspects: cases } : each)
-    return { faults: [...probes, ...unblamed].map(suspect), results: qualifyLateExpiries(results) }
+    return {
+      results: [...[...probes, ...unblamed].map(suspect), ...qualifyLateExpiries(results)],
+      behaviours: this.measured.behaviours,
+      isLost: this.outages.some(({ isPermanent }) => isPermanent),
+    }
   }
 }
 
 export class SuiteResults {
-  private readonly byPhase = new Map<Phase, Findings[]>()
+  private readonly repeats = new Map<Phase, Observation[]>()
+  private readonly confirmations = new Map<Phase, Confirmation>()
   private target: Target | undefined
   private lost: Outage | undefined
+  private notificationDelay = 0
 
-  constructor(private readonly cases: readonly Case[]) {}
+  constructor(
+    private readonly cases: readonly Case[],
+    private readonly isEnsemble: boolean,
+  ) {}
 
   get isTargetLost(): boolean {
     return this.lost !== undefined
   }
 
-  add(repeat: RepeatResults): void {
+  begin(phase: Phase, options: SuiteOptions): RepeatResults {
+    return new RepeatResults(phase, options, this.isEnsemble, {
+      behaviours: {},
+      notificationDelay: this.notificationDelay,
+    })
+  }
+
+  end(repeat: RepeatResults): Observation {
     this.target ??= repeat.probed!.target
     this.lost = repeat.outages.find(({ isPermanent }) => isPermanent)
-    this.store(repeat.phase, repeat.close())
+    this.notificationDelay = repeat.measured.notificationDelay
+    return repeat.close()
   }
 
   /** A server that was reachable for an earlier repeat, and isn't now, has crashed in between. */
-  loseTargetOrThrow(repeat: RepeatResults, error: unknown): void {
+  loseTargetOrThrow(repeat: RepeatResults, error: unknown): Observation {
     const { phase } = repeat
     const found = repeat.close()
     if (error instanceof Interrupted) {
-      this.store(phase, found)
+      this.add(phase, { ...found, isLost: true })
       const { faults, results } = this.join()
       throw new Interrupted(error.message, [...faults, ...results])
     }
     if (!(error instanceof UnusableTarget) || this.target === undefined) throw error
     this.lost = { ...outage('down', true), cases: [] }
-    const fault = lostServer({ ...this.lost, cases: phase.mayCrash === true ? phase.cases : [] })
-    this.store(phase, { faults: [fault], results: [] })
+    return {
+      results: [lostServer({ ...this.lost, cases: phase.mayCrash === true ? phase.cases : [] })],
+      isLost: true,
+    }
+  }
+
+  add(phase: Phase, found: Observation): void {
+    this.repeats.set(phase, [...(this.repeats.get(phase) ?? []), found])
+  }
+
+  /** The merged repeats of a phase. */
+  of(phase: Phase): Observation {
+    const repeats = this.repeats.get(phase)!
+    // A probe has a result only if it fails.
+    const passesAtTimes = ({ name }: Case) =>
+      repeats.some(({ results, isLost }) => !isLost && results.every((each) => each.case.name !== name))
+    return {
+      results: mergeRepeats(repeats.map(({ results }) => results)).map((each) =>
+        isProbe(each.case) && !isCrash(each.deviation!) && passesAtTimes(each.case)
+          ? { ...each, isIntermittent: true }
+          : each,
+      ),
+      behaviours: mergeBehaviours(repeats.map(({ behaviours = {} }) => behaviours)),
+      isLost: this.isTargetLost,
+    }
+  }
+
+  confirm(phase: Phase, confirmation: Confirmation): void {
+    this.confirmations.set(phase, confirmation)
   }
 
   merge(): SuiteRun {
-    const [first] = this.byPhase.values()
-    return { target: this.target!, ...this.join(), repeats: first!.length }
+    const repeats = [...this.repeats.values()]
+    const behaviours = mergeBehaviours(repeats.flat().map((each) => each.behaviours ?? {}))
+    const confirmations = [...this.confirmations.values()]
+    const confirmed = new Set(confirmations.flatMap((each) => each.confirmed))
+    return {
+      target: this.target!,
+      ...this.join(),
+      repeats: repeats[0]!.length,
+      measured: { behaviours, notificationDelay: this.notificationDelay },
+      unconfirmed: [...new Set(confirmations.flatMap((each) => each.unconfirmed)).difference(confirmed)],
+    }
   }
 
-  private store(phase: Phase, found: Findings): void {
-    this.byPhase.set(phase, [...(this.byPhase.get(phase) ?? []), found])
-  }
-
-  /** Each phase repeats the probes, so a failed one is kept only once, as the first phase has found it. */
-  private join(): Findings {
-    const phases = [...this.byPhase.values()].map((repeats) => ({
-      faults: mergeRepeats(repeats.map(({ faults }) => faults)),
-      results: mergeRepeats(repeats.map(({ results }) => results)),
-    }))
-    if (phases.length === 1 && phases[0]!.results.length === this.cases.length) return phases[0]!
-    const byName = (all: readonly Result[]) => new Map(all.map((each) => [each.case.name, each]))
-    const results = byName(phases.flatMap((each) => each.results))
+  private join(): Pick<SuiteRun, 'faults' | 'results'> {
+    const phases = [...this.repeats.keys()].map(
+      (phase) => (this.confirmations.get(phase) ?? this.of(phase)).results,
+    )
+    const { faults = [], results = [] } = Object.groupBy(phases.flat(), (each) =>
+      isProbe(each.case) ? 'faults' : 'results',
+    )
+    if (phases.length === 1 && results.length === this.cases.length) return { faults, results }
+    const byName = new Map(results.map((each) => [each.case.name, each]))
     const why = this.lost === undefined ? interrupted : notReached(`the server ${this.lost.text}`)
     return {
-      faults: [...byName(phases.toReversed().flatMap((each) => each.faults)).values()],
-      results: this.cases.map((each) => results.get(each.name) ?? skipped(each, why)),
+      // Each phase repeats the probes, so a failed one is kept only once, as the first phase has found it.
+      faults: [...Map.groupBy(faults, (each) => each.case.name).values()].map(([first]) => first!),
+      results: this.cases.map((each) => byName.get(each.name) ?? skipped(each, why)),
     }
   }
 }

@@ -16,10 +16,21 @@ const rules = {
   minSessionTimeout: 'SESSION-20',
   maxSessionTimeout: 'SESSION-20',
   maxBuffer: 'WIRE-16',
+  maxConnections: 'WIRE-18',
 } as const
 
 /** @internal Only those that the suite has measured, and none that it assumes or was told. */
 export type Behaviours = Partial<Record<keyof typeof rules, boolean | number>>
+
+export const behaviourNames = Object.keys(rules)
+
+/** A behaviour that runs have measured differently is left out, since a race has decided it. */
+export function mergeBehaviours(all: readonly Behaviours[]): Behaviours {
+  const measured = all.flatMap((each) => Object.entries(each))
+  return Object.fromEntries(
+    measured.filter(([name, value]) => measured.every((other) => other[0] !== name || other[1] === value)),
+  )
+}
 
 export const ruleOfBehaviour = (name: string): string => rules[name as keyof typeof rules]
 

@@ -7,7 +7,6 @@ import { hello, int } from '../bytes/by-hand.js'
 import { measureFrame } from '../fill-frame.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import type { Address, Target } from './target.js'
-import { defaultMaxBuffer } from '../../../core/wire/index.js'
 
 /** Every server is expected to accept this length, so most cases need no probe. */
 const minLimit = 1024
@@ -26,6 +25,14 @@ export class FrameLimit {
     private readonly replyTimeout: number,
   ) {}
 
+  get canRead(): boolean {
+    return this.read !== undefined
+  }
+
+  private get read(): (typeof reads)[number] | undefined {
+    return reads.find((each) => !this.target.missing.has(each) && !this.target.faulty.has(each))
+  }
+
   /** The lowest limit of the target's servers, or `wanted` if that is lower. It sends no longer frame. */
   findUpTo(wanted: number): Promise<number> {
     if (wanted <= this.accepted) return Promise.resolve(wanted)
@@ -34,8 +41,6 @@ export class FrameLimit {
       let limit = wanted
       for (const address of this.target.addresses) limit = await this.probe(address, limit)
       this.isFound = limit < wanted
-      if (this.isFound || limit >= defaultMaxBuffer)
-        this.target.measured.behaviours.maxBuffer = Math.min(limit, defaultMaxBuffer)
       return (this.accepted = limit)
     })
     this.queue = found.catch(() => {})
@@ -43,8 +48,7 @@ export class FrameLimit {
   }
 
   private async probe(address: Address, wanted: number): Promise<number> {
-    const { target, root, replyTimeout } = this
-    const op = reads.find((each) => !target.missing.has(each) && !target.faulty.has(each))
+    const { read: op, root, replyTimeout } = this
     const byReads = await findLongest(this.accepted, wanted, async (length) => {
       if (op === undefined) return false
       const client = await connect(address, undefined, replyTimeout)
