@@ -28,6 +28,8 @@
  *   as a crash can leave it, and `begin empty log` one without a byte. The servers must be down.
  * - `reap /x` waits until the target has deleted `/x` by itself, and no sooner than a time to live allows. `a: refill /x` repeatedly creates
  *   and deletes a child of the container `/x` while the target looks for empty containers; the Stat of `/x` is undefined afterwards.
+ * - `a: replace below /x` empties many containers below `/x`, and replaces them by persistent znodes while the target reaps them. Those
+ *   must stay. The Stat and the children of `/x` are undefined afterwards.
  * - `a: race b /x` sets the data of `/x` many times without waiting. After each reply, `b` must find that write by `sync` and `exists`. The
  *   data and the Stat of `/x` are undefined afterwards.
  * - `keep exists /x | getData /x` opens a session for each request, and sends only that request for longer than the session's timeout. The
@@ -184,6 +186,8 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []
   if (filling !== undefined && container !== undefined)
     return { type: 'refilling', client: filling, path: container }
+  const [, replacing, parent] = /^(\w+): replace below (\/\S+)$/.exec(line) ?? []
+  if (replacing !== undefined) return { type: 'replacing', client: replacing, path: parent! }
   const kill = { type: 'server', action: 'kill', server: undefined } as const
   if (line === 'leader: kill') return { ...kill, roles: ['leader'] }
   if (line === 'learners: kill') return { ...kill, roles: ['follower', 'observer'] }

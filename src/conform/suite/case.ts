@@ -20,7 +20,7 @@ export type CaseCommand =
   /** To wait until the target has reaped a znode. */
   | { readonly type: 'reaping'; readonly path: string }
   /** Fills and empties a container while the target looks for empty ones. */
-  | { readonly type: 'refilling'; readonly client: string; readonly path: string }
+  | { readonly type: 'refilling' | 'replacing'; readonly client: string; readonly path: string }
   /** One client changes a znode many times, and another reads it after a `sync`. */
   | { readonly type: 'racing'; readonly client: string; readonly reader: string; readonly path: string }
   /** The client fills a znode, requests it many times, and reads the replies slowly for longer than its timeout. */
@@ -174,7 +174,7 @@ export const hasFixedCourse = (each: Case): boolean =>
 
 /** Whether the case takes seconds, in which the server has little to do. */
 export const waits = (each: Case): boolean =>
-  hasCommand(each, 'expire', 'wait', 'keeping', 'readingSlowly', 'reaping', 'refilling')
+  hasCommand(each, 'expire', 'wait', 'keeping', 'readingSlowly', 'reaping', 'refilling', 'replacing')
 
 /** Whether the case needs its own znode. A test of raw bytes doesn't if it sends the same bytes for any root. */
 export function needsZnode(each: Case): boolean {

@@ -8,4 +8,4 @@ export const leftOutByQuick =
 export const isQuick = (each: Case): boolean =>
   (each.kind === 'steps' || each.kind === 'bytes') &&
   !each.file.startsWith('src/conform/suite/generated/') &&
-  !hasCommand(each, 'racing', 'refilling', 'readingSlowly', 'snapshotting')
+  !hasCommand(each, 'racing', 'refilling', 'replacing', 'readingSlowly', 'snapshotting')

@@ -44,11 +44,11 @@ test('a baseline of edition 6 excuses the cases that its --class essential left 
   t.deepEqual([6, 10].map(codeWith), [0, 1])
 })
 
-test('the races that Apache 3.9.6 shows to clients are Exact', (t) => {
+test('the races that Apache 3.9.6 shows to clients are Exact, unless they lose data', (t) => {
   const waivers = readFileSync('docs/waivers/apache-3.9.6-timing.txt', 'utf8')
   const cases = readCases()
   for (const [line, rule = '', title, code = ''] of waivers.matchAll(
-    /^(?!BROADCAST)(\S+)(?: in .*"(.*)")? as "(.*)":.*docs\/deviations/gm,
+    /^(?!BROADCAST|SERVICE-61)(\S+)(?: in .*"(.*)")? as "(.*)":.*docs\/deviations/gm,
   )) {
     const name =
       title === undefined ? passed.case.name : cases.find((each) => each.name.endsWith(title))!.name

@@ -4,13 +4,14 @@ import { combinationMutants } from '../../../tools/mutants/list/combinations.js'
 import { outsideMutants } from '../../../tools/mutants/list/outside.js'
 import { isApacheInstalled, releaseCommand } from '../../interop/apache.js'
 import { cliPath } from '../../support/cli.js'
+import { temporaryFile } from '../../support/folders.js'
 import { ifInstalled } from '../../support/skips.js'
 import { mutatedServer } from '../mutated-server.js'
 import { runConform } from '../suite/run-conform.js'
 
 const essential = ['--class', 'essential']
 
-async function expectConformant(t: ExecutionContext, command: string): Promise<void> {
+async function expectConformant(t: ExecutionContext, command: string, ...flags: string[]): Promise<void> {
   t.timeout(30 * 60_000)
   const { code, text } = await runConform(
     '--launch',
@@ -20,8 +21,12 @@ async function expectConformant(t: ExecutionContext, command: string): Promise<v
     ...essential,
     '--reply-timeout',
     '30',
+    ...flags,
   )
-  t.regex(text, /the class Essential is conformant$/m)
+  t.regex(
+    text,
+    flags.length === 0 ? /the class Essential is conformant$/m : /the class Essential is conformant/,
+  )
   t.is(code, 0, text)
 }
 
@@ -29,7 +34,10 @@ ifInstalled(
   isApacheInstalled,
   'zookeeper',
   test.serial,
-)('Apache 3.9.6 conforms to Essential', (t) => expectConformant(t, releaseCommand('3.9.6')))
+)('Apache 3.9.6 conforms to Essential, except for its reaping', (t) => {
+  const waivers = temporaryFile(t, 'waivers.txt', 'SERVICE-61 as "replacement-reaped": ZOOKEEPER-5129')
+  return expectConformant(t, releaseCommand('3.9.6'), '--waive', waivers)
+})
 
 test.serial("a server that reads only the guide's keys, and hides its files, conforms to Essential", (t) => {
   const keys = 'dataDir|clientPort=|server|tickTime|snapCount|znode.container'

@@ -46,6 +46,7 @@ export const findings: readonly Finding[] = [
   inPeerCase('BROADCAST-63', 'A follower votes without its newest writes', 'after DIFF, the leader is lost'),
   inCase('FILES-46', 'A restart drops a child from its parent', 'delete and create again'),
   inCase('ACL-25', 'A snapshot lacks an ACL', 'while other ACLs disappear'),
+  racing(inCase('SERVICE-61', 'Reaping deletes a znode that has replaced a container', 'replaces an empty container')),
   racing({
     rule: 'BROADCAST-82',
     title: 'A learner fails at an early COMMIT',

@@ -1,8 +1,9 @@
-/** Assertions of conformance cases about reaping: the server deletes empty containers and expired TTL nodes, and never a container with a child. */
+/** Assertions of conformance cases about reaping: the server deletes empty containers and expired TTL nodes, and only while they are due. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   CreateMode,
   ErrorCode,
+  errorName,
   openAcl,
   type Reply,
   type Request,
@@ -98,4 +99,69 @@ export async function refill(path: string, from: CaseClient, checkInterval: numb
         `${child} was created, and is gone before a client deletes it`,
       )
   }
+}
+
+/** A server that reaps at a limited rate, as Apache does, needs longer for these than the suite needs to replace them. */
+const replacedContainers = 60
+
+/** SERVICE-61: replaces empty containers by persistent znodes, as soon as the target has begun to reap them. */
+export async function replaceContainers(
+  parent: string,
+  from: CaseClient,
+  options: ReapingOptions,
+): Promise<void> {
+  const send = async (request: Request, ...allowed: readonly number[]): Promise<Reply> => {
+    const reply = await from.askAside(request)
+    if (reply !== undefined && [ErrorCode.Ok, ...allowed].includes(reply.err)) return reply
+    const answer = reply === undefined ? 'nothing' : errorName(reply.err)
+    throw new DeviationError(
+      'SERVICE-61',
+      `cannot-replace ${request.op} ${answer}`,
+      `${request.op} below ${parent} returns ${answer}`,
+    )
+  }
+  const empty = async (paths: readonly string[]): Promise<void> => {
+    const container = { data: Buffer.alloc(0), acl: openAcl, flags: CreateMode.container }
+    for (const path of paths)
+      await Promise.all([
+        send({ op: 'createContainer', path, ...container }),
+        send(creation(`${path}/child`)),
+      ])
+    // They all become due at once, so that one search finds them all.
+    await send({
+      op: 'multi',
+      ops: paths.map((path) => ({ op: 'delete', path: `${path}/child`, version: -1 })),
+    })
+  }
+  const countChildren = async (): Promise<number> => {
+    const { result } = await send({ op: 'getChildren', path: parent, watch: false })
+    return result?.op === 'getChildren' ? result.children.length : 0
+  }
+  const paths = Array.from({ length: replacedContainers }, (_, at) => `${parent}/${at}`)
+  await empty(paths)
+  await waitUntil(
+    async () => (await countChildren()) < paths.length || undefined,
+    2 * options.checkInterval + tolerance,
+    5,
+  )
+  await Promise.all(
+    paths.flatMap((path) => [
+      send({ op: 'delete', path, version: -1 }, ErrorCode.NoNode),
+      send(creation(path)),
+    ]),
+  )
+  // Only a later search can find this container, so the earlier one has ended when it is gone.
+  await empty([`${parent}/last`])
+  await untilReaped(`${parent}/last`, options)
+  // The client's server may lag behind the one that has shown the deletion. After a write, it doesn't.
+  await send({ op: 'delete', path: `${parent}/last`, version: -1 }, ErrorCode.NoNode)
+  const lost = paths.length - (await countChildren())
+  if (lost > 0)
+    throw new DeviationError(
+      'SERVICE-61',
+      'replacement-reaped',
+      `${lost} of ${paths.length} persistent znodes below ${parent} are gone, although no client has deleted them`,
+      ['a znode that has replaced a container stays'],
+      'a znode that has replaced a container is reaped',
+    )
 }

@@ -23,6 +23,7 @@ const neverExpires = ofClause('SERVICE-56', /^never-expires/)
 const harms: readonly Harm[] = [
   { matches: isCrash },
   { matches: ofClause('SERVICE-61a', /^child-reaped/), text: "Curator's lock can have two holders" },
+  { matches: ofClause('SERVICE-61a', /^replacement-reaped/), text: 'acknowledged znodes vanish' },
   { matches: ofClause('TREE-86a', /^znode-missing$/), text: 'znodes vanish that no client has deleted' },
   { matches: ({ code = '' }) => code.startsWith('not-refused Ok') },
   { matches: ofClause('SERVICE-56', /^expired-early/), text: 'clients lose their locks early' },

@@ -16,7 +16,9 @@ export interface VariantSummary {
 }
 
 const hasFixedAnswers = (each: Case): boolean =>
-  each.kind === 'bytes' || each.kind === 'files' || hasCommand(each, 'racing', 'refilling', 'readingSlowly')
+  each.kind === 'bytes' ||
+  each.kind === 'files' ||
+  hasCommand(each, 'racing', 'refilling', 'replacing', 'readingSlowly')
 
 export function summarizeVariant(
   { id, title, requests = {} }: Variant,

@@ -27,7 +27,7 @@ import { expiryInPause, findEarlyExpiry, haveSurvived } from '../oracle/ended-se
 import { awaitExpiry, type ExpiryOptions, skipIfEndless, timeToExpire } from '../oracle/expiry.js'
 import { blameLeftEphemeral } from '../oracle/left-ephemerals.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
-import { refill, untilReaped } from '../oracle/reaping.js'
+import { refill, replaceContainers, untilReaped } from '../oracle/reaping.js'
 import type { ServerAction } from '../target/target.js'
 import type { Turn } from './supervisor.js'
 import type { ParallelSpec } from '../oracle/parallel-spec.js'
@@ -226,6 +226,12 @@ export class CaseRun {
           placed(first.path, this.options.root),
           this.clients.latest(first.client)!,
           this.options.checkInterval,
+        )
+      case 'replacing':
+        return replaceContainers(
+          placed(first.path, this.options.root),
+          this.clients.latest(first.client)!,
+          this.options,
         )
       case 'racing':
         return this.race(first)

@@ -71,7 +71,7 @@ export function unconfigured(
   return undefined
 }
 
-export const needsReaping = (each: Case): boolean => hasCommand(each, 'reaping', 'refilling')
+export const needsReaping = (each: Case): boolean => hasCommand(each, 'reaping', 'refilling', 'replacing')
 
 const lacksSetting = (text: string, setting: string): Skip => ({
   kind: 'unconfigured',

@@ -105,6 +105,8 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
       return command.witness === 'notification' ? [command.op, 'exists', 'watches'] : [command.op, 'exists']
     case 'racing':
       return ['setData', 'sync', 'exists']
+    case 'replacing':
+      return ['containers', 'create', 'delete', 'exists', 'getChildren', 'multi']
     case 'refilling':
       return ['containers', 'create', 'delete']
     default:

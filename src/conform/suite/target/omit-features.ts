@@ -31,7 +31,7 @@ const substitutes: Partial<Record<Feature, Substitute>> = {
   },
   containers: {
     subject: /container|reap|TREE-86|TREE-88/i,
-    suits: (text) => !/^reap |: refill /m.test(text),
+    suits: (text) => !/^reap |: (refill|replace) /m.test(text),
     rewrite: (text) => text.replaceAll(/\bcreateContainer /g, 'create '),
   },
   getEphemerals: { subject: /getEphemerals|TREE-77/, rewrite: replacing('getEphemerals') },
