@@ -12,6 +12,7 @@ import {
 import { chooseFlag, CommandError, parseInteger } from './command.js'
 import { unless } from './refusal.js'
 import type { Call, ServerCommand } from './server-command.js'
+import { transact } from './subtrees.js'
 
 const root = '/zookeeper/quota'
 const limits = { n: 'count', b: 'bytes', N: 'countHardLimit', B: 'byteHardLimit' } as const
@@ -29,14 +30,19 @@ export const quotaCommands: readonly ServerCommand[] = [
       const value = parseInteger(`-${letter}`, call.flags.get(letter)!, min, max)
       const path = quotaPathOf(call)
       await requireRoom(call, path)
-      const before = await read(call, limitPath(path))
+      const [before, usage] = await readQuota(call, path)
       const data = withLimit(before ?? noLimits, limits[letter], value)
-      if (before !== undefined) await call.ask({ op: 'setData', path: limitPath(path), data, version: -1 })
+      if (before !== undefined && usage !== undefined)
+        await call.ask({ op: 'setData', path: limitPath(path), data, version: -1 })
       else {
         for (const each of [...ancestorsOf(path), path])
-          await unless('NodeExists', create(call, root + each, null))
-        await create(call, limitPath(path), data)
-        await create(call, statPath(path), formatCounts(0, 0, null))
+          await unless('NodeExists', call.ask(creation(root + each, null)))
+        // Servers enforce a quota only if both znodes exist. An interrupted `zkCli.sh` may have left one.
+        await transact(call, [
+          ...deletions(path, before, usage),
+          creation(limitPath(path), data),
+          creation(statPath(path), formatCounts(0, 0, null)),
+        ])
       }
       warnIfExceeded(call, data, (await read(call, statPath(path))) ?? null)
     },
@@ -47,7 +53,7 @@ export const quotaCommands: readonly ServerCommand[] = [
     async run(call) {
       const [path, [shown]] = [quotaPathOf(call), call.words]
       call.printer.error(`absolute path is ${limitPath(path)}`)
-      const [limit, usage] = await Promise.all([read(call, limitPath(path)), read(call, statPath(path))])
+      const [limit, usage] = await readQuota(call, path)
       if (limit === undefined || usage === undefined)
         throw new CommandError(`quota for ${shown} does not exist.`, 'refused')
       call.print([
@@ -61,12 +67,13 @@ export const quotaCommands: readonly ServerCommand[] = [
     about: 'remove one limit, or the entire quota',
     async run(call) {
       const [letter, path] = [chooseFlag(call, letters), quotaPathOf(call)]
-      const before = await read(call, limitPath(path))
+      const [before, usage] = await readQuota(call, path)
       if (before === undefined) throw new CommandError(`Quota does not exist for ${call.words[0]}`, 'refused')
       if (letter !== undefined) {
         const data = withLimit(before, limits[letter], -1)
         return call.ask({ op: 'setData', path: limitPath(path), data, version: -1 })
       }
+      await transact(call, deletions(path, before, usage))
       const folders = [path, ...ancestorsOf(path).reverse()].map((each) => root + each)
       // A folder that other quotas use stays.
       for (const each of [...(await call.listChildren(root + path)), ...folders])
@@ -112,8 +119,18 @@ async function read(call: Call, path: string): Promise<Buffer | undefined> {
   return result && Buffer.from(result.data ?? [])
 }
 
-const create = (call: Call, path: string, data: Uint8Array | null) =>
-  call.ask({ op: 'create', path, data, acl: openAcl, flags: CreateMode.persistent })
+/** The limits and the usage. */
+const readQuota = (call: Call, path: string) =>
+  Promise.all([read(call, limitPath(path)), read(call, statPath(path))])
+
+const creation = (path: string, data: Uint8Array | null) =>
+  ({ op: 'create', path, data, acl: openAcl, flags: CreateMode.persistent }) as const
+
+/** Those for the znodes of a quota that exist. */
+const deletions = (path: string, limit: Buffer | undefined, usage: Buffer | undefined) =>
+  [limit && limitPath(path), usage && statPath(path)].flatMap((each) =>
+    each === undefined ? [] : [{ op: 'delete', path: each, version: -1 } as const],
+  )
 
 /** Of two equal keys, the later one counts. */
 function withLimit(before: Buffer, key: string, value: number): Uint8Array {

@@ -26,7 +26,10 @@ export async function listSubtree(call: Call, watch: boolean): Promise<void> {
   }
 }
 
-/** Changes every znode that it can, and reports the others. Stopping at one would leave the rest with the ACL that is unwanted. */
+/**
+ * Changes every znode that it can, and reports the others. Stopping at one would leave the rest with the ACL that is unwanted.
+ * Children come before their parent, whose new ACL may hide them from a repetition of an interrupted command.
+ */
 export async function setSubtreeAcl(call: Call, acl: readonly Acl[]): Promise<void> {
   const { path: root, version } = call
   let failures = 0
@@ -50,7 +53,16 @@ export async function setSubtreeAcl(call: Call, acl: readonly Acl[]): Promise<vo
     report(after.reason, path, "; its children can't be listed")
     return []
   }
-  for (let level = [root]; level.length > 0;) level = (await mapInChunks(level, change)).flat()
+  const changeLevel = async (paths: readonly string[]): Promise<void> => {
+    if (paths.length === 0) return
+    const listed = await mapInChunks(paths, (path) =>
+      unless('NoAuth', unless('NoNode', call.listChildren(path))),
+    )
+    const known = new Set(listed.flatMap((children) => children ?? []))
+    await changeLevel([...known])
+    await changeLevel((await mapInChunks(paths, change)).flat().filter((child) => !known.has(child)))
+  }
+  await changeLevel([root])
   if (failures > 0) throw new CommandError('The ACL of all other znodes has been set', 'refused')
 }
 
@@ -122,7 +134,10 @@ async function checkDeletable(call: Call, paths: readonly string[]): Promise<voi
   )
 }
 
-async function transact(call: Call, ops: readonly (MultiOp & { readonly path: string })[]): Promise<void> {
+export async function transact(
+  call: Call,
+  ops: readonly (MultiOp & { readonly path: string })[],
+): Promise<void> {
   const { results } = await call.ask<{ results: MultiResult[] }>({ op: 'multi', ops })
   for (const [at, result] of results.entries())
     if (result.op === 'error' && result.err !== ErrorCode.Ok)
