@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The `zoospec` program; `commands.ts` lists its commands. */
+import './require-node.js'
 import { inspect } from 'node:util'
 import { InputError } from '../check/model/input-error.js'
 import { CompileError } from '../core/machine/structure.js'

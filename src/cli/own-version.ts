@@ -1,7 +1,12 @@
-/** The version of this package. */
+/** The version of this package, and that of the Node.js which it needs. */
 import { readFileSync } from 'node:fs'
 
-export function readOwnVersion(): string {
-  const manifest = readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')
-  return (JSON.parse(manifest) as { readonly version: string }).version
+interface Manifest {
+  readonly version: string
+  readonly engines: { readonly node: string }
 }
+
+export const readManifest = (): Manifest =>
+  JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')) as Manifest
+
+export const readOwnVersion = (): string => readManifest().version

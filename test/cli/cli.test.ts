@@ -215,3 +215,10 @@ onPosix(test)('a verb whose reader has left exits with 0 only if it has passed, 
   t.is(status('proxy --target 127.0.0.1:1'), '141')
   t.is(status('traces --model session'), '0')
 })
+
+test('on an older Node.js, a command says which version it needs', (t) => {
+  const older = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.1.0'})`
+  const { status, stderr } = runNode(['--import', older, cliPath, 'serve'])
+  t.is(status, 2)
+  t.regex(stderr, /^zoospec needs Node\.js 26 or later, but .* is 24\.1\.0; [^\n]*\n$/)
+})
