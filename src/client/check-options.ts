@@ -7,6 +7,8 @@ import { ZooKeeperError } from './zookeeper-error.js'
 export interface OptionKind {
   readonly text: string
   is(value: unknown): boolean
+  /** For a list, the kind of each entry. */
+  readonly entries?: OptionKind
 }
 
 /** The options of a call, by name. */
@@ -42,10 +44,16 @@ const isAclEntry = (entry: Partial<Acl> | null): boolean =>
   entry.id.scheme !== '' &&
   entry.id.id !== undefined
 
-export const acl: OptionKind = {
-  text: "a list, such as [{ perms: 31, id: { scheme: 'auth', id: '' } }]",
-  is: (value) => Array.isArray(value) && value.every(isAclEntry),
-}
+/** @param example an entry */
+export const listOf = (example: string, is: OptionKind['is']): OptionKind => ({
+  text: `a list, such as [${example}]`,
+  is: (value) => Array.isArray(value) && value.every(is),
+  entries: { text: `an object such as ${example}`, is },
+})
+
+export const acl = listOf("{ perms: 31, id: { scheme: 'auth', id: '' } }", (entry) =>
+  isAclEntry(entry as Partial<Acl> | null),
+)
 
 export const callOptions: Options = { signal }
 export const retryOptions: Options = { idempotent: flag, signal }
@@ -90,7 +98,11 @@ export function optionProblem(options: unknown, known: Options): string | undefi
     if (value === undefined) continue
     const kind = Object.hasOwn(known, name) ? known[name] : undefined
     if (kind === undefined) return `there is no option ${name}; there are ${names.join(', ')}`
-    if (!kind.is(value)) return `${name} is ${kind.text}, not ${shown(value)}`
+    if (kind.is(value)) continue
+    const { entries } = kind
+    if (entries === undefined || !Array.isArray(value)) return `${name} is ${kind.text}, not ${shown(value)}`
+    const at = value.findIndex((entry) => !entries.is(entry))
+    return `${name}[${at}] is ${entries.text}, not ${shownEntry(value[at])}`
   }
   return undefined
 }
@@ -100,4 +112,12 @@ export function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object'
   return typeof value === 'function' ? 'a function' : String(value)
+}
+
+/** An entry may be a password, so this shows only the names and types of its fields. */
+function shownEntry(entry: unknown): string {
+  if (typeof entry === 'string') return 'a text'
+  if (shown(entry) !== 'an object') return shown(entry)
+  const fields = Object.entries(entry as object).map(([name, value]) => `${name}: ${typeof value}`)
+  return `{ ${fields.join(', ')} }`
 }

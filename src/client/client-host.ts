@@ -12,6 +12,8 @@ export interface ClientHost extends LeaseClock, SearchHost {
   send(bytes: Uint8Array): void
   /** The address that was opened last, for errors. */
   readonly server?: string
+  /** Whether connections are encrypted, for errors. */
+  readonly usesTls?: boolean
   /** Closes the connection at once. `lost` does not report that. */
   close(): void
   /** From 0 to 1. */

@@ -1,6 +1,6 @@
 /** Validates the options of `connect`. */
 import { isBytes } from '../base/collections/copy-bytes.js'
-import { acl, flag, optionProblem, type OptionKind, type Options, signal } from './check-options.js'
+import { acl, flag, listOf, optionProblem, type OptionKind, type Options, signal } from './check-options.js'
 
 const object: OptionKind = {
   text: 'an object',
@@ -16,15 +16,10 @@ const wholeNumber = (unit: string): OptionKind => ({
 
 const isData = (value: unknown): boolean => typeof value === 'string' || isBytes(value)
 
-const identities: OptionKind = {
-  text: "a list, such as [{ scheme: 'digest', credentials: 'user:password' }]",
-  is: (value) =>
-    Array.isArray(value) &&
-    value.every(
-      (entry: Partial<Record<string, unknown>> | null | undefined) =>
-        typeof entry?.scheme === 'string' && isData(entry.credentials),
-    ),
-}
+const identities = listOf("{ scheme: 'digest', credentials: 'user:password' }", (entry) => {
+  const { scheme, credentials } = (entry ?? {}) as Partial<Record<string, unknown>>
+  return typeof scheme === 'string' && isData(credentials)
+})
 
 const session: OptionKind = {
   text: '{ id, password }, as client.session has them',

@@ -6,6 +6,7 @@
  * @module
  */
 import type { ConnectionOptions } from 'node:tls'
+import { findKeyProblem } from '../../base/io/tls-options.js'
 import type { ConnectOptions as OptionsOfAnyHost } from '../client-types.js'
 import { checkedOptions } from '../connect-options.js'
 import { readServers } from '../connection-string.js'
@@ -58,6 +59,8 @@ export interface ConnectOptions extends OptionsOfAnyHost {
 export async function connect(servers: string, options: ConnectOptions = {}): Promise<Client> {
   const { addresses, chroot } = readServers(servers)
   const { sasl, tls } = checkedOptions(options)
+  const keyProblem = tls && findKeyProblem({ ...tls })
+  if (keyProblem) throw new TypeError(`connect: the option tls can't be used: ${keyProblem}`)
   const authentication = sasl ? await authenticationBy(sasl) : undefined
   const target = { servers: addresses.length, chroot, authentication }
   return startClient(new SocketHost(addresses, tls), target, options)

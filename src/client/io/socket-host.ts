@@ -15,6 +15,7 @@ import {
   setTimeout,
   type Timer,
 } from '../../base/io/real-time.js'
+import { nameHost, weakKeyAdvice } from '../../base/io/tls-options.js'
 import * as real from '../../base/io/real-time.js'
 
 /** Milliseconds that a server has for the answer to `isro`. */
@@ -37,12 +38,14 @@ export class SocketHost implements Runtime {
   private socket: Socket | undefined
   private readonly addresses: readonly ServerAddress[]
   private turn = 0
+  readonly usesTls: boolean
 
   /** CLIENT-10: shuffles the addresses. `turn` then advances through them round-robin. */
   constructor(
     addresses: readonly ServerAddress[],
     private readonly tls: ConnectionOptions | undefined,
   ) {
+    this.usesTls = tls !== undefined
     this.addresses = addresses
       .map((address) => ({ address, place: Math.random() }))
       .sort((a, b) => a.place - b.place)
@@ -121,7 +124,7 @@ export class SocketHost implements Runtime {
     const socket =
       this.tls === undefined
         ? createConnection({ host, port, noDelay: true }, connected)
-        : connectByTls({ ...this.tls, host, port }, connected).setNoDelay(true) // CLIENT-75, CLIENT-76
+        : connectByTls({ ...nameHost(host), ...this.tls, host, port }, connected).setNoDelay(true) // CLIENT-75, CLIENT-76
     return socket.unref()
   }
 }
@@ -184,6 +187,7 @@ function serverFault(error: Error & { readonly reason?: string; readonly code?: 
     return `its certificate isn't signed by a trusted authority (${message}); expected the authority's certificate as the option tls.ca`
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return `its certificate is for another name (${message}); the option tls.servername can name the one in the certificate`
+  if (/key too weak/i.test(message)) return `its certificate has a key that is too short: ${weakKeyAdvice}`
   if (wantsCertificate.test(reason))
     return `it serves only clients with a certificate that it accepts (${reason}); expected the options tls.cert and tls.key`
   if (reason === 'wrong version number' || /before secure TLS connection/.test(message))

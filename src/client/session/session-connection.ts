@@ -197,7 +197,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   /** The connection has ended. @param why for people */
-  lost(why = this.lastZxid === 0n ? closedSilently : closedOnKnownPort): void {
+  lost(why = this.lastZxid === 0n ? closedSilently(this.host) : closedOnKnownPort): void {
     // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
     if (this.isOpen) this.writer.lost(this.requests.longest, this.host.now())
     this.isOpen = false
@@ -513,9 +513,11 @@ export class LateTimer {
 
 // What is wrong with a server that gives no connection, for people.
 
-/** The default reason. A TLS port closes a plain connection in this way. */
-const closedSilently =
-  'it closed the connection without an answer; if its port is for TLS, the client needs the option tls'
+/** The default reason. A TLS port closes a plain connection in this way, and one whose certificate it refuses (TLS-22). */
+const closedSilently = ({ usesTls }: ClientHost): string =>
+  usesTls
+    ? "it closed the connection after the TLS handshake; it may refuse this client's certificate, or lack a quorum. Its log has the reason"
+    : 'it closed the connection without an answer; if its port is for TLS, the client needs the option tls'
 
 /** The same for a client that these servers have served before. */
 const closedOnKnownPort =

@@ -1,5 +1,6 @@
 /** The certificates with which a command connects to an admin server. */
 import type { ConnectionOptions } from 'node:tls'
+import { findKeyProblem } from '../../../base/io/tls-options.js'
 import { reasonOf } from '../../storage/errors.js'
 import { TlsError } from '../../../base/tls/tls-settings.js'
 import { ownCertificates } from '../tls/own-certificates.js'
@@ -45,5 +46,7 @@ export async function adminTls({ ca, cert, key, password }: AdminFiles): Promise
   )
   options.cert = shown.map(({ chain }) => chain.map(String).join(''))
   options.key = shown.map(({ key }) => key.export({ format: 'pem', type: 'pkcs8' }))
+  const problem = findKeyProblem(options)
+  if (problem !== undefined) throw new TlsError(`${cert}: can't be used for TLS (${problem})`)
   return options
 }

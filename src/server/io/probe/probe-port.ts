@@ -1,6 +1,7 @@
 /** Asks a server for its mode at a port for clients, by plain text or by TLS. */
 import { connect as connectPlain, type Socket } from 'node:net'
 import { connect as connectSecurely, type ConnectionOptions } from 'node:tls'
+import { nameHost } from '../../../base/io/tls-options.js'
 import { addressText, reasonOf } from '../../../base/platform/connect-first.js'
 import { type Finding, notServing, parseNotServing } from './finding.js'
 
@@ -32,7 +33,7 @@ export async function probePort(probed: ProbedPort, timeout: number): Promise<Fi
     if (plain.answer !== '' || plain.failure !== undefined) return findingOf(plain, where)
   }
   // The server isn't verified: `srvr` reveals no secret, and a certificate seldom names the loopback address.
-  const socket = connectSecurely({ ...tls, host, port, rejectUnauthorized: false })
+  const socket = connectSecurely({ ...tls, ...nameHost(host), port, rejectUnauthorized: false })
   return findingOf(await converse(socket, 'secureConnect', left()), where)
 }
 

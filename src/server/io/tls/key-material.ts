@@ -1,8 +1,8 @@
 /** Reads and checks the files of a TLS configuration: the certificates to show, and those to trust. */
 import type { X509Certificate } from 'node:crypto'
-import { createSecureContext, getCiphers, type SecureContextOptions } from 'node:tls'
+import { getCiphers, type SecureContextOptions } from 'node:tls'
 import type { Logger } from '../../../base/platform/logger.js'
-import { reasonOf } from '../../storage/errors.js'
+import { findKeyProblem } from '../../../base/io/tls-options.js'
 import {
   TlsError,
   type StoreSettings,
@@ -65,11 +65,8 @@ export async function readMaterial(settings: TlsSettings, logger: Logger): Promi
       key: shown.map(({ key }) => key.export({ format: 'pem', type: 'pkcs8' })),
       cert: shown.map(({ chain }) => chain.map(String).join('')),
     }
-    try {
-      createSecureContext(options)
-    } catch (error) {
-      throw new TlsError(`${location}: can't be used for TLS (${reasonOf(error)})`)
-    }
+    const problem = findKeyProblem(options)
+    if (problem !== undefined) throw new TlsError(`${location}: can't be used for TLS (${problem})`)
     return { options, trust: others.trust }
   }
   return { server: combine('server', own, inboundTrusted), client: combine('client', outboundOwn, trusted) }

@@ -2,6 +2,7 @@
 import { unwatchFile, watchFile } from 'node:fs'
 import { constants, type X509Certificate } from 'node:crypto'
 import type { ConnectionOptions, TlsOptions, TLSSocket } from 'node:tls'
+import { nameHost } from '../../../base/io/tls-options.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import { reasonOf } from '../../storage/errors.js'
 import type { TlsSettings } from '../../../base/tls/tls-settings.js'
@@ -84,7 +85,7 @@ export class TlsContext {
   clientOptions(host: string): ConnectionOptions {
     return {
       ...this.material.client.options,
-      host,
+      ...nameHost(host),
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     }
