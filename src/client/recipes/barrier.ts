@@ -7,6 +7,7 @@
  */
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
+import { filterKind } from './children.js'
 import { contend } from './contend.js'
 import { childOf } from './contenders.js'
 import { Held } from './held.js'
@@ -52,7 +53,6 @@ export async function enterBarrier(
   })
 }
 
-const isGate = (name: string): boolean => name.startsWith('gate-')
 const endOf = (member: string): string => member.slice(member.lastIndexOf('-member-') + '-member-'.length)
 
 interface BarrierView {
@@ -65,8 +65,8 @@ interface BarrierView {
 }
 
 function lookAt(children: readonly string[], size: number, znode: OwnZnode): BarrierView {
-  const gates = children.filter(isGate)
-  const members = children.filter((name) => name.includes('-member-')).sort(bySequence)
+  const gates = filterKind(children, 'gate')
+  const members = filterKind(children, 'entrant').sort(bySequence)
   const own = members.find((name) => znode.isAt(name))
   const isPast = (name: string): boolean => gates.some((gate) => bySequence(name, gate) <= 0)
   const group = members.filter((name) => !isPast(name) && !isUnordered(name)).slice(0, size)
@@ -117,10 +117,10 @@ async function tryOpen(
 }
 
 /** A gate whose members have all left. */
-const emptyGate = (children: readonly string[]): string | undefined =>
-  children.find(
-    (gate) => isGate(gate) && children.every((name) => isGate(name) || bySequence(name, gate) > 0),
-  )
+function emptyGate(children: readonly string[]): string | undefined {
+  const members = filterKind(children, 'entrant')
+  return filterKind(children, 'gate').find((gate) => members.every((name) => bySequence(name, gate) > 0))
+}
 
 /** BARRIER-20 to BARRIER-22: deletes the own znode, and waits until the gate is gone. Losing the session counts as leaving. */
 async function leave(

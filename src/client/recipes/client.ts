@@ -7,6 +7,7 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 import { configPath } from '../../core/tree/paths.js'
 import { tooSlow } from '../session/quorum-lease.js'
 import { enterBarrier } from './barrier.js'
+import { kindOf } from './children.js'
 import { childOf } from './contenders.js'
 import { Counter } from './counter.js'
 import type { Held } from './held.js'
@@ -220,7 +221,7 @@ export class Client extends ZooKeeperClient {
   /**
    * Makes the client a member of a folder's group until it leaves, in later sessions too. It waits while another session has
    * the name.
-   * @throws BadArguments if the name is empty or has a `/`, or this client has joined under it already
+   * @throws BadArguments if the name is empty, has a `/` or is one that other recipes use, or if this client has joined under it already
    * @throws NoAuth if the client may not create the member's znode
    * @example
    * ```js
@@ -237,6 +238,10 @@ export class Client extends ZooKeeperClient {
     const znode = childOf(path, name)
     if (typeof name !== 'string' || name === '' || name.includes('/')) {
       const hint = `a member's name is a text without "/", not ${shown(name)}; encodeURIComponent makes one`
+      throw new ZooKeeperError('BadArguments', 'join', { path, hint })
+    }
+    if (kindOf(name) !== undefined) {
+      const hint = `another recipe would take ${shown(name)} for its own znode; choose another name`
       throw new ZooKeeperError('BadArguments', 'join', { path, hint })
     }
     if (this.joined.has(znode)) {

@@ -1,4 +1,5 @@
-/** Parses and orders the sequential znodes in a lock's folder, which form its wait queue. It understands Curator's and kazoo's names. */
+/** Orders the sequential znodes in a lock's folder, which form its wait queue. */
+import { kindOf } from './children.js'
 import { bySequence } from './sequence.js'
 
 /** `read` and `write`: of a lock that readers share. */
@@ -12,15 +13,12 @@ export const nameEnds: Readonly<Record<ContenderKind, string>> = {
   write: '__WRIT__',
 }
 
-/** kazoo's names are `__lock__0000000001`, and `__rlock__0000000001` for readers. */
-const contender = /(?:(?:lock|latch)-|__(?:lock|WRIT|(READ|rlock))__)-?\d{10}$/
-
 /** The contenders among a folder's children, first the holder. */
 export const contendersIn = (children: readonly string[]): readonly string[] =>
-  children.filter((name) => contender.test(name)).sort(bySequence)
+  children.filter((name) => ['reader', 'writer'].includes(kindOf(name) ?? '')).sort(bySequence)
 
 /** Whether a contender shares the lock with readers (LOCK-15). */
-export const isReader = (name: string): boolean => contender.exec(name)![1] !== undefined
+export const isReader = (name: string): boolean => kindOf(name) === 'reader'
 
 /** LOCK-15: the last contender that the one at a place waits for. Readers don't wait for each other. */
 export const lastAhead = (queue: readonly string[], place: number): string | undefined =>

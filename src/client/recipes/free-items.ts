@@ -1,6 +1,7 @@
 /** Distributes a queue's unclaimed items among one client's concurrent `take` calls, which share one watch and get different items (QUEUE-20). */
 import { onAbort } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
+import { filterKind } from './children.js'
 import type { RecipeClient } from './recipe-client.js'
 import { bySequence, isUnordered } from './sequence.js'
 
@@ -105,9 +106,9 @@ export class FreeItems {
   }
 
   private renew(children: readonly string[]): void {
-    const claims = new Set(children.filter((name) => name.startsWith('claim-')))
-    this.spare = children
-      .filter((name) => name.startsWith('item-') && !claims.has(name.replace('item-', 'claim-')))
+    const claims = new Set(filterKind(children, 'claim'))
+    this.spare = filterKind(children, 'item')
+      .filter((name) => !claims.has(name.replace('item-', 'claim-')))
       .filter((name) => !this.claiming.has(name) && !isUnordered(name)) // QUEUE-12
       .sort(bySequence)
       .slice(0, this.takers.size + Math.floor(children.length / namesPerSpare))

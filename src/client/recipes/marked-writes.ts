@@ -6,6 +6,7 @@ import type { Call, CreatedTogether, Data, Operation } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { orNull } from '../result-of.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
+import { type ChildKind, kindOf } from './children.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import { markAcl } from './inherited-acl.js'
@@ -74,9 +75,9 @@ export class MarkedWrites {
   }
 
   /** Creates a sequential znode in the folder, once, and only under the lock if there is one. If it rejects, `effect` says whether the znode may be there. */
-  async add(prefix: string, data: Data, { lock, signal }: LockedCall): Promise<void> {
+  async add(kind: 'item' | 'event', data: Data, { lock, signal }: LockedCall): Promise<void> {
     const call = { signal }
-    const path = childOf(this.folder, prefix)
+    const path = childOf(this.folder, `${kind}-`)
     return this.inTurn(
       async (fence) => {
         for (;;) {
@@ -87,7 +88,7 @@ export class MarkedWrites {
           } catch (error) {
             // A sequential name exists already only if the folder's sequence numbers are exhausted.
             if (error instanceof ExhaustedFolder || hasCode(error, 'NodeExists')) {
-              await this.withdraw(prefix)
+              await this.withdraw(kind)
               throw error instanceof ExhaustedFolder ? error : new ExhaustedFolder(this.folder)
             }
             if (!(error instanceof ZooKeeperError) || error.code !== 'NoNode') throw error
@@ -101,11 +102,11 @@ export class MarkedWrites {
   }
 
   /** QUEUE-12, TOPIC-12: deletes the unordered znodes, and the mark, which would keep the folder alive. */
-  private async withdraw(prefix: string): Promise<void> {
+  private async withdraw(kind: ChildKind): Promise<void> {
     const { client, folder, mark } = this
     const { session } = client
     const isLeftover = (name: string): boolean =>
-      childOf(folder, name) === mark?.path || (name.startsWith(prefix) && isUnordered(name))
+      childOf(folder, name) === mark?.path || (kindOf(name) === kind && isUnordered(name))
     this.mark = undefined
     try {
       for (;;) {

@@ -1,9 +1,10 @@
 /** Group membership for `Client.join`: an ephemeral znode that is created again in each new session (MEMBERSHIP-10 to MEMBERSHIP-33). */
 import { callOptions, checkOptions, endingCall } from '../check-options.js'
-import type { Call, Data, Session, Stat } from '../client-types.js'
+import type { Call, Data, Session, Stat, Znode } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { bytesOf } from '../requests-of-api.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
+import { kindOf } from './children.js'
 import { childOf } from './contenders.js'
 import { createInFolder, mayExist } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
@@ -192,6 +193,11 @@ export class Member {
   }
 }
 
+/** Applications choose the names of members, so a member is any ephemeral child of no other recipe. Curator's static instances are persistent. */
+const isMember = (name: string, { data, stat }: Znode): boolean =>
+  kindOf(name) === undefined &&
+  (stat.ephemeralOwner !== 0n || /"serviceType"\s*:\s*"(STATIC|PERMANENT)"/.test(data.toString()))
+
 /** The members with their data now, then again after each change. @param tree the folder with its children */
 export async function* watchMembers(
   tree: Tree,
@@ -200,14 +206,17 @@ export async function* watchMembers(
   checkOptions('members', tree.path, call, callOptions)
   try {
     await tree.open(call)
-    let isFirst = true
+    let last: ReadonlyMap<string, Buffer> | undefined
     for await (const changed of tree.changes(call)) {
-      const isOfMembers = changed.size > (changed.has(tree.path) ? 1 : 0)
-      if (isFirst || isOfMembers)
-        yield new Map(
-          tree.children(tree.path).map((name) => [name, tree.get(childOf(tree.path, name))!.data]),
-        )
-      isFirst = false
+      const members = new Map<string, Buffer>()
+      for (const name of tree.children(tree.path)) {
+        const znode = tree.get(childOf(tree.path, name))!
+        if (isMember(name, znode)) members.set(name, znode.data)
+      }
+      const names = [...members.keys(), ...(last?.keys() ?? [])]
+      if (last !== undefined && !names.some((name) => changed.has(childOf(tree.path, name)))) continue
+      last = members
+      yield new Map(members)
     }
   } catch (error) {
     if (!hasCode(error, 'SessionExpired')) throw error // The client was closed before the first list.

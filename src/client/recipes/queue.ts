@@ -101,7 +101,7 @@ export class Queue {
    */
   async put(data: Data, call: LockedCall = {}): Promise<void> {
     checkOptions('put', this.folder, call, lockedOptions)
-    return this.shared.marks.of(this.folder).add('item-', data, call)
+    return this.shared.marks.of(this.folder).add('item', data, call)
   }
 
   /**

@@ -4,6 +4,7 @@
  */
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
+import { filterKind } from './children.js'
 import { contend } from './contend.js'
 import { childOf } from './contenders.js'
 import { Held } from './held.js'
@@ -61,7 +62,7 @@ async function whenAmongFirst(
   signal: AbortSignal,
 ): Promise<string | null> {
   for await (const children of client.watchChildren(folder, { signal })) {
-    const queue = (children ?? []).toSorted(bySequence)
+    const queue = filterKind(children ?? [], 'lease').sort(bySequence)
     const name = queue.find((each) => own.isAt(each))
     if (name === undefined) break
     own.requireOrder(name) // SEMAPHORE-17

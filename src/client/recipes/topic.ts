@@ -3,6 +3,7 @@ import type { Call, Data, Session } from '../client-types.js'
 import { callOptions, checkOptions } from '../check-options.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
+import { filterKind } from './children.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import { childrenOf, type LockedCall, lockedOptions } from './lock.js'
@@ -22,13 +23,14 @@ const batchSize = 100
  */
 const start = 'start'
 
-const isEvent = (name: string): boolean => name.startsWith('event-') && !isUnordered(name) // TOPIC-12
-const isPlace = (name: string): boolean => name.includes('-at-')
-const eventsIn = (children: readonly string[]): readonly string[] => children.filter(isEvent).sort(bySequence)
+const eventsIn = (children: readonly string[]): readonly string[] =>
+  filterKind(children, 'event')
+    .filter((name) => !isUnordered(name)) // TOPIC-12
+    .sort(bySequence)
 
 /** TOPIC-11: the events up to the place of the slowest reader. */
 function seenByAll(children: readonly string[]): readonly string[] {
-  const places = children.filter(isPlace)
+  const places = filterKind(children, 'place')
   if (places.some((place) => place.endsWith(start))) return []
   const [slowest] = places.sort(bySequence)
   return eventsIn(children).filter((event) => slowest === undefined || bySequence(event, slowest) <= 0)
@@ -50,7 +52,7 @@ export class Topic {
   async publish(data: Data, call: LockedCall = {}): Promise<void> {
     checkOptions('publish', this.folder, call, lockedOptions)
     const writes = this.marks.of(this.folder)
-    await writes.add('event-', data, call)
+    await writes.add('event', data, call)
     // The event is published, whatever happens here.
     if (writes.added % cleanEvery === 0) await this.clean({ signal: call.signal }).catch(() => {})
   }

@@ -4,6 +4,9 @@ import type { Client } from '../../../src/client/io/connect.js'
 import type { Scenario, Stage } from './cut-stage.js'
 import { childrenAt, dataAt, readTree } from './server-tree.js'
 
+/** Only these children are members. */
+const ephemeral = { ephemeral: true }
+
 const textsOf = (map: ReadonlyMap<string, Buffer>) =>
   Object.fromEntries(Array.from(map, ([name, data]) => [name, data.toString()]))
 
@@ -15,14 +18,18 @@ const viewing =
   ): Scenario =>
   async (stage) => {
     const { other } = stage
-    await other.multi(['/v', '/v/a', '/v/a/x', '/v/b'].map((create) => ({ create, data: 'old' })))
+    await other.multi(['/v', '/v/a', '/v/a/x'].map((create) => ({ create, data: 'old' })))
+    await other.create('/v/b', 'old', ephemeral)
     let changes: Promise<unknown> = Promise.resolve()
     stage.begin({ outage: () => (changes = changes.then(() => outage(other))) })
     const compare = await open(stage)
     await stage.sleep(30)
     await (changes = changes.then(async () => {
       await other.create('/v/c/y', 'new', { parents: true })
-      await other.setData('/v', 'new')
+      await other.multi([
+        { setData: '/v', data: 'new' },
+        { create: '/v/e', options: ephemeral },
+      ])
     }))
     await stage.end()
     await compare()
@@ -31,13 +38,14 @@ const viewing =
 const outages: Readonly<Record<string, (other: Client) => Promise<unknown>>> = {
   changed: (other) =>
     other.multi([
-      ...['/v', '/v/a', '/v/a/x'].map((setData) => ({ setData, data: 'changed' })),
-      ...['/v/d', '/v/a/z'].map((create) => ({ create })),
+      ...['/v', '/v/a', '/v/a/x', '/v/b'].map((setData) => ({ setData, data: 'changed' })),
+      ...['/v/d', '/v/a/z'].map((create) => ({ create, options: ephemeral })),
     ]),
   deleted: (other) => other.delete('/v', { recursive: true }),
   recreated: async (other) => {
     await other.delete('/v', { recursive: true })
     await other.create('/v/a/w', 'again', { parents: true })
+    await other.create('/v/b', 'again', ephemeral)
   },
 }
 
@@ -59,7 +67,7 @@ const views: Readonly<Record<string, Parameters<typeof viewing>[0]>> = {
   async members(stage) {
     const lists = stage.collect(stage.client.members('/v'))
     return async () => {
-      const names = await childrenAt(stage, '/v')
+      const names = (await childrenAt(stage, '/v')).filter((name) => !['a', 'c'].includes(name))
       const expected = await Promise.all(names.map(async (name) => [name, await dataAt(stage, `/v/${name}`)]))
       assert.deepEqual(textsOf(lists.at(-1)!), Object.fromEntries(expected))
     }

@@ -13,6 +13,13 @@ import type { Change, Request, SeenZnode } from '../../../spec/recipes/request.j
 import { openAcl } from '../../../spec/vocabulary/index.js'
 import { zero } from '../../../spec/recipes/znodes.js'
 
+/** Every listing contains these too. The spec doesn't know them, so the code must act as if they weren't there. */
+const foreignChildren = [
+  ...['east', 'gate-settings', 'gate-old-0000000099', 'team-member-list', 'team-member-0000000000'],
+  ...['item-list', 'item-old-0000000000', 'claim-form', 'event-log', 'look-at-start', 'look-at-0000000000'],
+  ...['lease-terms', 'release-0000000000', 'lock-settings', 'x-2147483647', 'item-x-2147483647'],
+]
+
 interface PendingRequest {
   readonly request: Request
   /** Whether the code still waits for the answer. */
@@ -103,7 +110,12 @@ export class AskingClient {
     if (type === 'REFUSED') return new ZooKeeperError(code!, 'test')
     if (type === 'LOST' || type === 'RECONNECTED') return unknown()
     if (children !== undefined)
-      return { children: children.map((path) => this.pathOf(path).slice(path.lastIndexOf('/') + 1)) }
+      return {
+        children: [
+          ...children.map((path) => this.pathOf(path).slice(path.lastIndexOf('/') + 1)),
+          ...foreignChildren,
+        ],
+      }
     if (znode === undefined) return { stat: { czxid: BigInt(number) } }
     return znode === null ? null : { data: bytesOf(znode.data), stat: this.statOf(znode) }
   }

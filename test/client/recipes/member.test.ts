@@ -44,3 +44,20 @@ test('MEMBERSHIP-12, MEMBERSHIP-13, MEMBERSHIP-20: a member is listed again in i
   await groups.return()
   await Promise.all([restarted.close(), reader!.close()])
 })
+
+test('members lists no other children, and is silent when they change', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  await client.create('/group/settings', '{}', { parents: true })
+  await client.create('/group/curator', '{"name":"group","serviceType":"STATIC"}')
+  const lists = client.members('/group')
+  const next = async () => [...(await lists.next()).value!.keys()]
+  t.deepEqual(await next(), ['curator'])
+  const later = next()
+  await client.lock('/group')
+  await client.queue('/group').put('x')
+  await client.topic('/group').subscribe()
+  await client.join('/group', 'one')
+  t.deepEqual(await later, ['curator', 'one'])
+  await t.throwsAsync(client.join('/group', 'item-0000000007'), { message: /another recipe would take/ })
+})
