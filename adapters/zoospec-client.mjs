@@ -40,15 +40,17 @@ const removals = new Map()
 const removalOf = (path) => removals.get(path) ?? removals.set(path, new AbortController()).get(path)
 
 /**
- * The library has no one-time watches, so a loop stands in for each. Its first value is the result. The event is the next change, or the
+ * The library offers no one-time watches, so a loop stands in for each. Its first value is the result. The event is the next change, or the
  * next value if the client has missed the change.
  * @param eventsOf gives the events that reach the watch, by the first value; none if the read sets no watch
  */
 async function watch(path, method, eventsOf) {
   const stop = new AbortController()
   const signal = AbortSignal.any([stop.signal, removalOf(path).signal])
+  // The types of events come from a persistent watch, which must be there before the read.
+  Array.fromAsync(client.watch(path, { signal })).catch(() => {})
   const values = client[method](path, { signal })
-  const first = (await values.next()).value
+  const { value: first } = await values.next().catch((error) => (stop.abort(), Promise.reject(error)))
   const events = eventsOf(first)
   const report = (event) => {
     if (event && !signal.aborted) tell({ event, path })
@@ -61,7 +63,7 @@ async function watch(path, method, eventsOf) {
     const { done, value } = await values.next()
     report(!done && (value === null ? 'NodeDeleted' : events[0]))
   }
-  if (events.length === 0) await values.return()
+  if (events.length === 0) await values.return().then(() => stop.abort())
   else void Promise.allSettled([hear(), read()])
   return first
 }

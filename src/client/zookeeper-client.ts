@@ -66,7 +66,11 @@ export class ZooKeeperClient implements RecipeClient {
     /** @hidden */
     readonly chroot: string,
   ) {
-    this.loops = new ChangeLoops(shared, chroot, this)
+    this.loops = new ChangeLoops(shared, chroot, {
+      exists: (...asked) => this.readStat(...asked),
+      getData: (...asked) => this.readData(...asked),
+      getChildren: (...asked) => this.readChildren(...asked),
+    })
   }
 
   /** The state of the connection. */
@@ -135,7 +139,11 @@ export class ZooKeeperClient implements RecipeClient {
    */
   async exists(path: string, call: Call = {}): Promise<Stat | null> {
     checkOptions('exists', path, call, callOptions)
-    const request = { op: 'exists', path: this.absolute(path, 'exists'), watch: false } as const
+    return this.readStat(path, call, false)
+  }
+
+  private async readStat(path: string, call: Call, watch: boolean): Promise<Stat | null> {
+    const request = { op: 'exists', path: this.absolute(path, 'exists'), watch } as const
     const read = () => this.send('exists', path, request, call).then(({ stat }) => stat)
     return this.traced('exists', path, () => orNull(read()))
   }
@@ -153,7 +161,11 @@ export class ZooKeeperClient implements RecipeClient {
    */
   async getData(path: string, call: Call = {}): Promise<Znode> {
     checkOptions('getData', path, call, callOptions)
-    const request = { op: 'getData', path: this.absolute(path, 'getData'), watch: false } as const
+    return this.readData(path, call, false)
+  }
+
+  private async readData(path: string, call: Call, watch: boolean): Promise<Znode> {
+    const request = { op: 'getData', path: this.absolute(path, 'getData'), watch } as const
     const { data, stat } = await this.ask('getData', path, request, call)
     return { data: Buffer.isBuffer(data) ? data : Buffer.from(data ?? []), stat }
   }
@@ -174,7 +186,15 @@ export class ZooKeeperClient implements RecipeClient {
     call: Call = {},
   ): Promise<{ readonly children: string[]; readonly stat: Stat }> {
     checkOptions('getChildren', path, call, callOptions)
-    const request = { op: 'getChildren2', path: this.absolute(path, 'getChildren'), watch: false } as const
+    return this.readChildren(path, call, false)
+  }
+
+  private async readChildren(
+    path: string,
+    call: Call,
+    watch: boolean,
+  ): Promise<{ readonly children: string[]; readonly stat: Stat }> {
+    const request = { op: 'getChildren2', path: this.absolute(path, 'getChildren'), watch } as const
     const { children, stat } = await this.ask('getChildren', path, request, call)
     return { children: children.toSorted(), stat }
   }

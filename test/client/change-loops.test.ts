@@ -36,7 +36,8 @@ function world(read?: (path: string, call: Call) => Promise<Znode>) {
     await turn()
     return { data: Buffer.from(String(mzxid)), stat: { czxid: 1n, mzxid } as Znode['stat'] }
   }
-  const reader = { getData: read ?? getData, getChildren: () => Promise.reject(new Error('not used')) }
+  const unused = () => Promise.reject(new Error('not used'))
+  const reader = { getData: read ?? getData, getChildren: unused, exists: unused }
   return { loops: new ChangeLoops(session, '', reader), watched, server, sent, connection, holding }
 }
 

@@ -2,7 +2,7 @@
 import { EventType, type EventTypeName, type Stat } from '../../../spec/vocabulary/index.js'
 import { checkOptions, watchOptions, callOptions } from '../check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from '../client-types.js'
-import { onAbort } from '../or-aborted.js'
+import { onAbort, orAborted } from '../or-aborted.js'
 import { absolute, relative } from '../requests-of-api.js'
 import { orNull, resultOf } from '../result-of.js'
 import { type SharedSession, stateOf } from '../shared-session.js'
@@ -140,13 +140,21 @@ class EventLoop extends WatchLoop<WatchEvent> {
   }
 
   private async begin(): Promise<void> {
+    const { recursive = false, signal } = this.options as WatchOptions
+    this.stage = 'busy'
     try {
-      const { recursive = false } = this.options as WatchOptions
-      await this.watch(recursive ? 'recursive' : 'persistent')
+      await orAborted(
+        this.client.watched.add(this.absolute, recursive ? 'recursive' : 'persistent', this),
+        signal,
+      )
     } catch (error) {
       return this.requestFailed(error)
     }
     if (this.canContinue()) this.resume()
+  }
+
+  protected unwatch(): void {
+    this.client.watched.remove(this.absolute, this)
   }
 
   private add(event: WatchSignal): void {
@@ -157,23 +165,28 @@ class EventLoop extends WatchLoop<WatchEvent> {
 }
 
 // CLIENT-42, VALUE-11 to VALUE-13: reads a znode after each change and each reconnection, and yields what is new.
+// Each read sets a one-time watch (CLIENT-40), because a persistent one would report changes of both the data and the children.
 
 /** What a loop reads of a znode, and shows. */
 interface Source<Value, Shown> {
-  read(reader: Reader, path: string, call: Call): Promise<Value>
+  read(reader: Reader, path: string, call: Call, watch: boolean): Promise<Value>
+  /** The event that leaves the value as it is. It comes if another loop watches the same path. */
+  readonly ignored: number
   /** The zxid of the last change. */
   changedAt(stat: Stat): bigint
   shown(value: Value): Shown
 }
 
 const dataSource: Source<Znode, Znode> = {
-  read: (reader, path, call) => reader.getData(path, call),
+  read: (reader, ...asked) => reader.getData(...asked),
+  ignored: EventType.NodeChildrenChanged,
   changedAt: ({ mzxid }) => mzxid,
   shown: (znode) => znode,
 }
 
 const childrenSource: Source<Children, readonly string[]> = {
-  read: (reader, path, call) => reader.getChildren(path, call),
+  read: (reader, ...asked) => reader.getChildren(...asked),
+  ignored: EventType.NodeDataChanged,
   changedAt: ({ pzxid }) => pzxid,
   shown: ({ children }) => children,
 }
@@ -195,7 +208,8 @@ class ValueLoop<Value extends { readonly stat: Stat }, Shown>
     super(client, path, call)
   }
 
-  heard(): void {
+  heard(event: WatchSignal): void {
+    if (event?.type === this.source.ignored) return
     this.hasChanged = true
     if (this.stage === 'waiting' && this.canContinue()) this.takeTurn()
   }
@@ -208,9 +222,15 @@ class ValueLoop<Value extends { readonly stat: Stat }, Shown>
 
   protected resume(): void {
     if (this.stage === 'new') {
-      if (this.canBegin(callOptions)) this.takeTurn()
+      if (!this.canBegin(callOptions)) return
+      this.client.watched.addReader(this.absolute, this)
+      this.takeTurn()
     } else if (!this.hasChanged) this.wait('waiting')
     else if (this.canContinue()) this.takeTurn()
+  }
+
+  protected unwatch(): void {
+    this.client.watched.removeReader(this.absolute, this)
   }
 
   private takeTurn(): void {
@@ -222,10 +242,8 @@ class ValueLoop<Value extends { readonly stat: Stat }, Shown>
   private async read(): Promise<void> {
     this.wake()
     try {
-      if (this.newest === undefined) await this.watch('persistent')
-      else await Promise.resolve() // Changes that arrive together are one.
-      this.hasChanged = false
-      const value = await orNull(this.source.read(this.client.reader, this.path, this.options))
+      await Promise.resolve() // Changes that arrive together are one.
+      const value = await this.readAndWatch()
       const newest = value === null ? null : (value.stat.czxid << 64n) | this.source.changedAt(value.stat)
       this.stage = 'suspended'
       // VALUE-12
@@ -236,6 +254,18 @@ class ValueLoop<Value extends { readonly stat: Stat }, Shown>
       this.requestFailed(error)
     } finally {
       this.client.watched.turns.pass()
+    }
+  }
+
+  /** A read of a missing znode sets no watch, so `exists` then sets one for its creation. */
+  private async readAndWatch(): Promise<Value | null> {
+    const { client, path, options, source } = this
+    const needsWatch = () => client.watched.needsOneTime(this.absolute)
+    for (;;) {
+      this.hasChanged = false
+      const value = await orNull(source.read(client.reader, path, options, needsWatch()))
+      if (value !== null || !needsWatch()) return value
+      if ((await client.reader.exists(path, options, true)) === null) return null
     }
   }
 }

@@ -1,19 +1,21 @@
-/** The base class of the async iterators ("loops") in `change-loops.ts`: registers the watch, waits for changes, and handles cancellation. */
+/** The base class of the async iterators ("loops") in `change-loops.ts`: waits for changes, and handles cancellation. */
 import type { Stat } from '../../../spec/vocabulary/index.js'
 import { checkOptions, type Options } from '../check-options.js'
 import type { Call, Znode } from '../client-types.js'
-import { onAbort, orAborted } from '../or-aborted.js'
+import { onAbort } from '../or-aborted.js'
 import { absolute } from '../requests-of-api.js'
 import type { Waits } from '../waits.js'
 import { hasCode } from '../zookeeper-error.js'
 import { SmallGenerator } from './small-generator.js'
-import type { WatchSignal, WatchMode, WatchedPaths } from './watched-paths.js'
+import type { WatchSignal, WatchedPaths } from './watched-paths.js'
 
 // What loops over changes use of their client.
 
+/** A read that sets a one-time watch if `watch` is true. */
 export interface Reader {
-  getData(path: string, call: Call): Promise<Znode>
-  getChildren(path: string, call: Call): Promise<Children>
+  exists(path: string, call: Call, watch: boolean): Promise<Stat | null>
+  getData(path: string, call: Call, watch: boolean): Promise<Znode>
+  getChildren(path: string, call: Call, watch: boolean): Promise<Children>
 }
 
 export interface Children {
@@ -49,6 +51,8 @@ export abstract class WatchLoop<T> extends SmallGenerator<T> {
   }
 
   abstract heard(event: WatchSignal): void
+
+  protected abstract unwatch(): void
 
   protected get waits(): Waits {
     return this.client.waits
@@ -86,11 +90,6 @@ export abstract class WatchLoop<T> extends SmallGenerator<T> {
     else this.fail(error)
   }
 
-  protected watch(mode: WatchMode): Promise<unknown> {
-    this.stage = 'busy'
-    return orAborted(this.client.watched.add(this.absolute, mode, this), this.options.signal)
-  }
-
   protected wait(stage: 'queued' | 'waiting'): void {
     this.stage = stage
     const { signal } = this.options
@@ -109,10 +108,10 @@ export abstract class WatchLoop<T> extends SmallGenerator<T> {
     const isWatching = this.stage !== 'new'
     this.wake()
     this.stage = 'over'
-    if (isWatching) this.client.watched.remove(this.absolute, this)
+    if (isWatching) this.unwatch()
   }
 
-  private get absolute(): string {
+  protected get absolute(): string {
     return absolute(this.path, this.client.chroot, 'watch')
   }
 }

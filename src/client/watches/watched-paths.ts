@@ -41,6 +41,8 @@ class WatchedPath {
 export class WatchedPaths {
   /** To save memory, a confirmed path with a single persistent listener stores that listener instead of a `WatchedPath`. */
   private readonly table = new Map<string, WatchedPath | Listener>()
+  /** The listeners that read their path again after each change, and so need only one-time watches. */
+  private readonly readers = new Map<string, readonly Listener[]>()
   /** Limits how many loops read at once after changes. */
   readonly turns = new Turns()
 
@@ -71,13 +73,23 @@ export class WatchedPaths {
     } catch (error) {
       // Other listeners may rely on another request, which has succeeded.
       watchedPath.listeners.delete(listener)
-      if (watchedPath.listeners.size === 0 && this.table.get(path) === watchedPath) this.table.delete(path)
+      if (watchedPath.listeners.size === 0 && this.table.get(path) === watchedPath) this.forget(path)
       throw error
     }
     const isAlone = watchedPath.listeners.size === 1 && watchedPath.listeners.get(listener) === 'persistent'
     if (isAlone && watchedPath.mode === 'persistent' && this.table.get(path) === watchedPath)
       this.table.set(path, listener)
     return () => this.remove(path, listener)
+  }
+
+  /** Tells a listener of the path's changes, until `removeReader`. Each of its reads must set a watch if {@link needsOneTime} says so. */
+  addReader(path: string, listener: Listener): void {
+    this.readers.set(path, [...(this.readers.get(path) ?? []), listener])
+  }
+
+  /** Beside a lasting watch, a one-time watch is needless, and on a server of 3.8 it would replace that (WATCHER-90). */
+  needsOneTime(path: string): boolean {
+    return this.readers.has(path) && !this.table.has(path)
   }
 
   /** CLIENT-46: dispatches a notification. If the parent's watch became recursive, its NodeChildrenChanged is synthesized. */
@@ -101,13 +113,25 @@ export class WatchedPaths {
       if (watched instanceof WatchedPath)
         for (const listener of [...watched.listeners.keys()]) hear(listener, null)
       else hear(watched, null)
+    for (const path of this.readers.keys()) this.tellReaders(path, null)
   }
 
   private tell(path: string, mode: WatchMode, event: Notification['event']): void {
+    if (mode === 'persistent') this.tellReaders(path, event)
     const watched = this.table.get(path)
     if (watched instanceof WatchedPath) {
       for (const [listener, wanted] of [...watched.listeners]) if (wanted === mode) hear(listener, event)
     } else if (watched !== undefined && mode === 'persistent') hear(watched, event)
+  }
+
+  private tellReaders(path: string, event: WatchSignal): void {
+    for (const listener of this.readers.get(path) ?? []) hear(listener, event)
+  }
+
+  /** The path has no lasting watch any more, so its readers must set their own. */
+  private forget(path: string): void {
+    this.table.delete(path)
+    this.tellReaders(path, null)
   }
 
   /** The `WatchedPath` of a path. A bare listener in the table is expanded into one. */
@@ -146,8 +170,18 @@ export class WatchedPaths {
     if (watched instanceof WatchedPath) {
       if (!watched.listeners.delete(listener) || watched.listeners.size > 0) return
     } else if (watched !== listener) return
-    this.table.delete(path)
     this.drop(path, WatcherType.any)
+    this.forget(path)
+  }
+
+  /** Ends what `addReader` began. */
+  removeReader(path: string, listener: Listener): void {
+    const readers = this.readers.get(path)
+    if (!readers?.includes(listener)) return
+    const others = readers.filter((each) => each !== listener)
+    if (others.length > 0) return void this.readers.set(path, others)
+    this.readers.delete(path)
+    if (!this.table.has(path)) this.drop(path, WatcherType.any)
   }
 
   /** If the server has no such watch any more, there is nothing left to remove. */

@@ -2,6 +2,7 @@
 import test from 'ava'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { eachFrame, framed, Relay } from '../../support/relay.js'
 
 test('VALUE-20, VALUE-22: a loop shows no older value again, and ends at the newest', async (t) => {
   await using server = await startServer()
@@ -31,4 +32,38 @@ test('VALUE-20, VALUE-22: a loop shows no older value again, and ends at the new
   )
   t.is(new Set(shown).size, shown.length)
   await Promise.all([writer!.close(), reader!.close()])
+})
+
+test('CLIENT-40: a loop hears only of what it shows, also after another loop on its path has ended', async (t) => {
+  await using server = await startServer()
+  const frames: Buffer[] = []
+  await using relay = await Relay.to(server.port, {
+    answersTo: (client) =>
+      eachFrame(
+        (frame) => frames.push(frame) && client.write(framed(frame)),
+        () => {},
+        2 ** 20,
+      ),
+  })
+  await using writer = await connect(server.address)
+  await using reader = await connect(relay.address)
+  await writer.multi([{ create: '/data' }, { create: '/list' }])
+  const [values, lists] = [reader.watchData('/data'), reader.watchChildren('/list')]
+  const events = reader.watch('/data')
+  const event = events.next()
+  await Promise.all([values.next(), lists.next()])
+  await writer.create('/data/first')
+  await event
+  await events.return()
+  const [value, list] = [values.next(), lists.next()]
+  await reader.sync()
+  frames.length = 0
+  await writer.multi([{ create: '/data/child' }, { setData: '/list', data: 'x' }])
+  await reader.sync()
+  t.deepEqual(
+    frames.filter((frame) => frame.readInt32BE(0) === -1),
+    [],
+  )
+  await writer.multi([{ create: '/list/child' }, { setData: '/data', data: 'x' }])
+  t.deepEqual([(await value).value?.data.toString(), (await list).value], ['x', ['child']])
 })

@@ -29,7 +29,12 @@ export class MeasuredServer {
 
   /** A client of `zoospec/client`, until `stop`. */
   client(): Promise<Client> {
-    return (this.library ??= connectClient(`127.0.0.1:${this.ports.client}`, { sessionTimeout: 40_000 }))
+    return (this.library ??= this.connectClient())
+  }
+
+  /** Another such client, which the caller closes. */
+  connectClient(): Promise<Client> {
+    return connectClient(`127.0.0.1:${this.ports.client}`, { sessionTimeout: 40_000 })
   }
 
   async stop(): Promise<void> {

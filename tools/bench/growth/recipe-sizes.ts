@@ -5,17 +5,14 @@ import { create, inMultis, type Row, send, type Size, type Step, times } from '.
 
 type Work = (client: Client, n: number) => Promise<unknown>
 
-/** Replaces `/r` by a folder with these znodes. They are persistent, so they stand for clients that hold or wait. */
+/** Replaces `/r` by a folder with these znodes. They stand for clients that hold or wait. */
 const fill =
-  (prefix: string, folder = '/r'): Step =>
+  (prefix: string, folder = '/r', mode: number = CreateMode.persistentSequential): Step =>
   async (server, n) => {
     const client = await server.client()
     if ((await client.exists('/r')) !== null) await client.delete('/r', { recursive: true })
     await client.create(folder, '', { parents: true })
-    await send(() => inMultis(n, () => create(`${folder}/${prefix}`, CreateMode.persistentSequential)))(
-      server,
-      n,
-    )
+    await send(() => inMultis(n, () => create(`${folder}/${prefix}`, mode)))(server, n)
   }
 
 const row = (name: string, detail: string, before: Step, work: Work): Row => ({
@@ -68,7 +65,9 @@ export const recipeSizes: readonly Size[] = [
         const members = await Promise.all(times(n, (at) => client.join('/r', `m${at}`)))
         await Promise.all(members.map((member) => member.leave()))
       }),
-      row('members', 'load', fill('m-'), (client) => firstOf(client.members('/r'))),
+      row('members', 'load', fill('m-', '/r', CreateMode.ephemeralSequential), (client) =>
+        firstOf(client.members('/r')),
+      ),
       row('readLock', 'one more', fill('__READ__'), async (client) =>
         (await client.readLock('/r')).release(),
       ),
@@ -78,7 +77,25 @@ export const recipeSizes: readonly Size[] = [
       row('semaphore', 'one more', fill('lease-', '/r/leases'), async (client, n) =>
         (await client.semaphore('/r', n + 1)).release(),
       ),
-      row('barrier', 'the last one', fill('m-member-'), (client, n) => client.barrier('/r', n + 1)),
+      row('barrier', 'the last one', fill('_c_m-member-'), (client, n) => client.barrier('/r', n + 1)),
+    ],
+  },
+  {
+    name: 'watching clients',
+    n: 20,
+    includesClient: true,
+    rows: [
+      {
+        subject: 'recipe watchData',
+        detail: 'each creates a child',
+        before: empty,
+        async work(server, n) {
+          const clients = await Promise.all(times(n, () => server.connectClient()))
+          await Promise.all(clients.map((client) => client.watchData('/r').next()))
+          await Promise.all(clients.map((client, at) => client.create(`/r/${at}`)))
+          await Promise.all(clients.map((client) => client.close()))
+        },
+      },
     ],
   },
 ]
