@@ -115,11 +115,6 @@ export class End implements Link {
     return this.isPaused && !this.isOver ? this.connection.network.queue.now : this.receivedAt
   }
 
-  /** Whether the other end is closed, and this end's program hasn't learnt that yet. */
-  get isHalfOpen(): boolean {
-    return this.other.isOver && !this.isOver
-  }
-
   get unsent(): number {
     const { capacity, socketBuffer } = this.connection.network
     return Math.max(0, this.queued - (socketBuffer === undefined ? capacity : this.buffered))
@@ -243,9 +238,10 @@ export class End implements Link {
     const { network } = this.connection
     if (this.connection.isDropped || network.isCut(this.host, other.host) || network.isOff(other.host)) return
     if (other.isOver) {
-      // The receiver is closed. If its program is gone too, its kernel resets the connection.
+      // The receiver is closed, so its kernel answers further bytes with a reset.
+      const hasBytes = this.queue[0] !== 'end'
       this.queue.length = 0
-      if (other.isGone) this.endLater()
+      if (hasBytes || other.isGone) this.endLater()
       return
     }
     if (other.listener === undefined || other.isPaused) return

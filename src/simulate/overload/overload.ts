@@ -123,16 +123,6 @@ export class Overload {
   private isProtected(client: AbusiveClient, { term }: AbusiveConnection): boolean {
     const { roles, handshakes } = this.ensemble
     if (client.mayEnd || handshakes.isAtRisk(client.sessionId)) return false
-    return roles.isUndisturbed(term) && !this.isDisconnected(term!)
-  }
-
-  /**
-   * BROADCAST-69: a leader disconnects a learner that is too slow. The learner notices that only when it has read its backlog, and
-   * its reports of active sessions are lost meanwhile.
-   */
-  private isDisconnected({ member, leader }: Term): boolean {
-    const { members, network } = this.ensemble
-    const { host } = members.find(({ sid }) => Number(sid) === leader)!
-    return network.serverEnds.some((end) => end.host === member.host && end.peer === host && end.isHalfOpen)
+    return roles.isUndisturbed(term)
   }
 }
