@@ -4,7 +4,7 @@
  */
 
 /** What the spec or a variant does in a step. */
-export interface Decision {
+export interface StepDecision {
   /** A few words without paths or counters, such as `NoAuth`. Differences with equal words and rules are of one kind. */
   readonly outcome: string
   /** The rules that decided. */
@@ -12,8 +12,8 @@ export interface Decision {
 }
 
 export interface Difference {
-  readonly variant: Decision
-  readonly spec: Decision
+  readonly variant: StepDecision
+  readonly spec: StepDecision
   /** The step, with the values that explain it. */
   readonly example: string
 }
@@ -23,7 +23,7 @@ export interface ExcusedDifference extends Difference {
   readonly rule: string
 }
 
-const formatDecision = ({ outcome, rules }: Decision): string =>
+const formatDecision = ({ outcome, rules }: StepDecision): string =>
   rules.length === 0 ? outcome : `${outcome} (${rules.join(', ')})`
 
 export const formatDecisions = ({ variant, spec }: Difference): string =>

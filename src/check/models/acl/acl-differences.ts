@@ -1,7 +1,7 @@
 /** Differential check of a user's variant of the machine `acl`: compares a decision with the spec's, and names the rules that changed. */
 import { type AclContext, type AclEvent, aclMachine } from '../../../../spec/acl/acl-machine.js'
 import { compilePure } from '../../../core/machine/compile-pure.js'
-import type { Decision } from '../../coverage/excused.js'
+import type { StepDecision } from '../../coverage/excused.js'
 import { transitionsOf } from '../../coverage/transitions-of.js'
 import { type StepViolation, comparison, differs } from '../statements.js'
 
@@ -21,7 +21,7 @@ const schemeOfRule: Readonly<Record<string, string>> = {
 export function aclDifferences(
   client: AclContext,
   event: AclEvent,
-  variant: Decision,
+  variant: StepDecision,
   example: () => string,
 ): readonly StepViolation[] {
   const { value, transition } = machine.step('asked', client, event)!
@@ -36,8 +36,8 @@ export function aclDifferences(
 }
 
 /** The first transition whose guard holds decides. So the earlier of the two has changed, and the other only follows it. */
-function changedRules({ type }: AclEvent, variant: Decision, spec: Decision): readonly string[] {
-  const positionOf = ({ rules }: Decision): number =>
+function changedRules({ type }: AclEvent, variant: StepDecision, spec: StepDecision): readonly string[] {
+  const positionOf = ({ rules }: StepDecision): number =>
     transitions.findIndex((each) => each.event === type && each.rules.join() === rules.join())
   if (positionOf(variant) >= positionOf(spec)) return spec.rules
   // `given` only means that no rule rejects a new ACL. So if the variant rejects it, only the rejecting rule has changed.
