@@ -71,6 +71,8 @@ export interface Ensemble extends Members {
   readonly version?: Zxid
   /** A configuration that is proposed and not active yet (BROADCAST-100). Null and absent both mean none. */
   readonly pending?: Configuration | null
+  /** HISTORY-31: the quorums of its last leaders' lists, if any of them differs from its own. */
+  readonly previous?: readonly QuorumSystem[]
   /** RECONFIGURATION-54: false if the ensemble uses `reconfig`, but this server's settings don't enable it. */
   readonly reconfigEnabled?: boolean
   /** RECONFIGURATION-52: the reconfigs up to this zxid are ignored, because a server list in `zoo.cfg` has replaced them. */
@@ -157,8 +159,13 @@ export type LearnerPacket =
   /** `configVersion` is the version of the learner's active configuration. It is absent if reconfiguration is disabled. */
   | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
   | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
-  /** `currentEpoch` is -1 if the learner had already accepted the epoch (BROADCAST-25). */
-  | { readonly type: 'ACKEPOCH'; readonly currentEpoch: number; readonly lastZxid: Zxid }
+  /** `currentEpoch` is -1 if the learner had already accepted the epoch (BROADCAST-25). For `needsSnapshot`, see HISTORY-23. */
+  | {
+      readonly type: 'ACKEPOCH'
+      readonly currentEpoch: number
+      readonly lastZxid: Zxid
+      readonly needsSnapshot?: true
+    }
   | { readonly type: 'ACK'; readonly zxid: Zxid }
   | { readonly type: 'REQUEST'; readonly request: number }
   | { readonly type: 'PING' }

@@ -8,6 +8,7 @@ import {
   type Decision,
   hierarchical,
   isQuorum as isQuorumIn,
+  isQuorumOfAll,
   listed,
   majority,
   type QuorumRules,
@@ -22,11 +23,30 @@ import type { Sid } from './zxid.js'
  * a write needs.
  */
 export function isQuorum(ensemble: Ensemble, sids: readonly Sid[], decision: Decision = 'write'): boolean {
-  const { pending } = ensemble
+  const { pending, previous, participants } = ensemble
   return (
     isQuorumIn(quorumsOf(ensemble, decision), sids) &&
     // QUORUM-30: both configurations must agree, because a quorum of the old one need not overlap a quorum of the new one.
-    (pending === undefined || pending === null || isQuorumIn(quorumsOf(pending, decision), sids))
+    (pending === undefined || pending === null || isQuorumIn(quorumsOf(pending, decision), sids)) &&
+    // HISTORY-31: so must the lists of earlier leaders, which give no further server a vote.
+    (previous === undefined ||
+      isQuorumOfAll(
+        previous,
+        sids.filter((sid) => participants.includes(sid)),
+      ))
+  )
+}
+
+/**
+ * ELECTION-54: whether a looking server joins a leader on which these servers have settled. They need no quorum of a pending
+ * configuration (RECONFIGURATION-44), and one of the remembered lists is enough (HISTORY-31).
+ */
+export function isQuorumToJoin(ensemble: Ensemble, sids: readonly Sid[]): boolean {
+  const { previous = [], participants } = ensemble
+  const voters = sids.filter((sid) => participants.includes(sid))
+  return (
+    isQuorumIn(quorumsOf(ensemble, 'epoch'), voters) ||
+    (previous.length > 0 && isQuorumOfAll(previous, voters))
   )
 }
 

@@ -136,8 +136,11 @@ const acceptedBy = (
 ): readonly Sid[] =>
   currentEpoch === -1 || lastZxid === -1 ? leader.accepted : joined(leader, leader.accepted, from)
 
+/** The zxid from which a learner is synchronized. No log reaches back to -1, so that zxid leads to SNAP (HISTORY-23). */
+const zxidToContinue = ({ lastZxid, needsSnapshot }: On<'ACKEPOCH'>): Zxid => (needsSnapshot ? -1 : lastZxid)
+
 export const acceptLearner = (leader: LeaderContext, event: On<'ACKEPOCH'>): LeaderContext => ({
-  ...advance(leader, event.from, 'WAIT', { lastZxid: event.lastZxid }),
+  ...advance(leader, event.from, 'WAIT', { lastZxid: zxidToContinue(event) }),
   accepted: acceptedBy(leader, event),
 })
 
@@ -155,8 +158,8 @@ export const usualSync: SyncChooser = ({ database, ensemble }, { lastZxid }) =>
 
 export const synchronizeWaiting = (leader: LeaderContext): LeaderContext => synchronizeAll(leader, usualSync)
 
-export const synchronizeLate = (leader: LeaderContext, { from, lastZxid }: On<'ACKEPOCH'>): LeaderContext =>
-  synchronize(leader, from, lastZxid, usualSync)
+export const synchronizeLate = (leader: LeaderContext, event: On<'ACKEPOCH'>): LeaderContext =>
+  synchronize(leader, event.from, zxidToContinue(event), usualSync)
 
 /** Synchronizes the learners that have been waiting for a quorum to accept the new epoch. */
 export const synchronizeAll = (leader: LeaderContext, chooser: SyncChooser): LeaderContext =>

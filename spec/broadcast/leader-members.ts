@@ -16,6 +16,7 @@ import {
   areEnoughFor,
   decidingOn,
   isChanging,
+  isNewVoter,
   isVoter,
   missesReconfig,
   seeFirst,
@@ -46,10 +47,10 @@ export const isAcked = ({ ensemble }: LeaderContext, { txn, acks, earlier }: Out
 /**
  * RECONFIGURATION-45: whether the leader accepts a learner even if the learner is ahead. It does so for a learner that has no
  * vote in the active configuration. Such a learner's extra transactions were never committed, and the pending configuration
- * may have no quorum without that learner.
+ * may have no quorum without that learner. The same holds for one that has no vote in the remembered lists (HISTORY-31).
  */
 export const mayBeAhead = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
-  isChanging(ensemble) && !isVoter(ensemble, sid)
+  (isChanging(ensemble) && !isVoter(ensemble, sid)) || isNewVoter(ensemble, sid)
 
 type Info = On<'FOLLOWERINFO' | 'OBSERVERINFO'>
 

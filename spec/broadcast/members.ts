@@ -7,7 +7,7 @@
  * missing if there is none. A configuration's version is the zxid of its reconfig. The version is 0 for the initial
  * configuration, and undefined if reconfiguration is disabled.
  */
-import { isQuorum as isQuorumIn } from '../quorum/quorum.js'
+import { isQuorum as isQuorumIn, votersOf } from '../quorum/quorum.js'
 import { quorumsOf } from './ensemble-quorums.js'
 import type { Configuration, Ensemble, Members, Txn, Voters } from './broadcast-types.js'
 import { counterOf, type Sid, type Zxid } from './zxid.js'
@@ -24,6 +24,10 @@ export const willVote = (ensemble: Ensemble, sid: Sid): boolean =>
 /** RECONFIGURATION-47: whether a server is a voter in the pending configuration, but not in the active one. */
 export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
   willVote(ensemble, sid) && !isVoter(ensemble, sid)
+
+/** HISTORY-31: whether the list has changed by a restart, and a server had no vote in any list of an earlier leader. */
+export const isNewVoter = ({ previous = [] }: Ensemble, sid: Sid): boolean =>
+  previous.length > 0 && !previous.some((list) => votersOf(list).includes(sid))
 
 /**
  * Returns the zxid of the reconfig that created a version, or 0 for the initial configuration. The initial configuration has

@@ -17,7 +17,8 @@ import {
 } from './tally.js'
 import type { ElectionContext, Notification, On } from './election-types.js'
 import {
-  compareHistories,
+  compareVotes,
+  firstVote,
   isActive,
   isBetter,
   isJoining,
@@ -40,10 +41,13 @@ export function isFromLooking(_: ElectionContext, { state }: NotificationEvent):
 
 /**
  * Whether an empty server learns that its ensemble has had a leader before (ELECTION-22). It may then have acknowledged
- * writes on a disk that has been replaced since.
+ * writes on a disk that has been replaced since. That doesn't matter if the candidate has every committed write (HISTORY-32).
  */
-export function disprovesNewEnsemble({ own }: ElectionContext, { vote }: NotificationEvent): boolean {
-  return own.origin === 'empty' && vote.peerEpoch > 0
+export function disprovesNewEnsemble(
+  { own }: ElectionContext,
+  { vote, candidate }: NotificationEvent,
+): boolean {
+  return own.origin === 'empty' && vote.peerEpoch > 0 && candidate !== 'isInEveryQuorum'
 }
 
 /** Whether the sender is looking for a leader in an earlier round. Its vote may be stale, so it doesn't count (ELECTION-33). */
@@ -68,18 +72,19 @@ export function isIgnored(context: ElectionContext, notification: NotificationEv
   const { state, vote } = notification
   if (state === 'observing') return true
   if (!server.voters.includes(vote.leader) && !isFromObserverAhead(context, notification)) return true
-  if (endangersStandaloneData(context, notification)) return true
+  if (endangersCommitted(context, notification)) return true
   return state === 'looking' && (own.zxid === unknownZxid || vote.zxid === unknownZxid)
 }
 
 /**
- * Whether a vote could make a formerly standalone server follow a leader with other data (ELECTION-29). All of that server's
- * writes were acknowledged, so it must drop none. A worse vote of a looking server is harmless, because it isn't adopted.
+ * Whether a vote could make this server follow a leader that lacks its last committed change (HISTORY-22). A worse vote of a
+ * looking server is harmless, because it isn't adopted.
  */
-const endangersStandaloneData = ({ own }: ElectionContext, { state, vote }: NotificationEvent): boolean =>
-  own.origin === 'standalone' &&
-  vote.zxid !== own.zxid &&
-  (state !== 'looking' || compareHistories(vote, own) > 0)
+const endangersCommitted = (
+  { server, own }: ElectionContext,
+  { state, vote, candidate }: NotificationEvent,
+): boolean =>
+  candidate === 'lacksCommitted' && (state !== 'looking' || compareVotes(vote, firstVote(server, own)) > 0)
 
 /**
  * Whether this is a first vote in a later round, sent by an observer that doesn't know yet that it is being promoted to a

@@ -149,7 +149,7 @@ const electionConfig = {
           {
             guard: 'isIgnored',
             description:
-              'a vote for a non-voter is ignored; a server that lost its data neither gets nor counts votes',
+              'a vote for a non-voter, or for one that lacks a committed write, is ignored; a server that lost its data neither gets nor counts votes',
             meta: { rule: 'ELECTION-32' },
           },
           {

@@ -14,12 +14,12 @@
  */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
-import type { BrokenByStep, ElectionWorld } from './election-world.js'
+import { arrival, type BrokenByStep, type ElectionWorld, type ServerData } from './election-world.js'
 import { brokenByStep } from './election-invariants.js'
 import { type ElectionLocal, firstLocal, isLooking, queued, stepLocal, timeoutsOf } from './process-state.js'
 import { formatAction, type ElectionWorldAction } from './format-election-step.js'
 import { stepElection, type StepElection } from './step-election.js'
-import type { ElectionEvent, Ensemble, History, OwnHistory, Send, Server, Vote } from './election-types.js'
+import type { ElectionEvent, Ensemble, Send, Server, Vote } from './election-types.js'
 import { serverOf } from './vote.js'
 import { isWithin } from '../notation/is-within.js'
 
@@ -27,7 +27,7 @@ import { isWithin } from '../notation/is-within.js'
 export interface ElectionSetup {
   readonly ensemble: Ensemble
   /** Each server's initial epoch and last zxid, sorted by sid. Observers are included. */
-  readonly histories: readonly OwnHistory[]
+  readonly histories: readonly ServerData[]
   /** The number of notifications that a channel holds; at least 1. */
   readonly capacity: number
   /** Whether the other servers resend their last notification to a server when it starts. */
@@ -176,7 +176,12 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       const [notification, ...rest] = row[process]!
       if (notification === undefined) return
       const channels = world.channels.with(from, row.with(process, rest))
-      const event = { type: 'NOTIFICATION' as const, from: sids[from]!, ...notification }
+      const event = arrival(
+        sids[from]!,
+        notification,
+        history,
+        world.histories[sids.indexOf(notification.vote.leader)],
+      )
       add({ type: 'deliver', from, process }, { ...world, channels }, [{ process, event }], 'ELECTION-75')
     })
     add(
@@ -217,7 +222,8 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     const members = followersOf(sids[process]!, views).map((sid) => processOf.get(sid)!)
     const peerEpoch = Math.max(...world.histories.map((history) => history.peerEpoch)) + 1
     const next = { ...world, established: world.established + 1 }
-    return synchronize(members, { zxid: world.histories[process]!.zxid, peerEpoch }, next)
+    const { zxid, term } = world.histories[process]!
+    return synchronize(members, { zxid, peerEpoch, ...(term !== undefined && { term }) }, next)
   }
 
   /**
@@ -237,7 +243,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   }
 
   /** Synchronizes the servers in `members`, which gives each of them the leader's epoch and last zxid (`history`). */
-  function synchronize(members: readonly number[], history: History, world: ElectionWorld) {
+  function synchronize(members: readonly number[], history: ServerData, world: ElectionWorld) {
     const after: ElectionWorld = {
       ...world,
       synchronized: sids.map((_, at) => members.includes(at) || world.synchronized?.[at] === true),

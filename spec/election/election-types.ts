@@ -17,11 +17,8 @@ export interface History {
 
 /** A server's own history, and what it knows about the data behind it. */
 export interface OwnHistory extends History {
-  /**
-   * Absent if the server has been in an ensemble, or was declared to be new. An `empty` server presumes that its ensemble is
-   * new too (ELECTION-22). A `standalone` one has writes that it made while it ran alone (ELECTION-29).
-   */
-  readonly origin?: 'empty' | 'standalone'
+  /** An `empty` server wasn't declared to be new, and presumes that its ensemble is new too (ELECTION-22). */
+  readonly origin?: 'empty'
 }
 
 /** The proposed leader, and how recent its data is (ELECTION-11). */
@@ -45,6 +42,8 @@ export interface Ensemble {
   /** The quorums of the active configuration, followed during a reconfiguration by those of the pending one (QUORUM-30). */
   readonly quorums: readonly QuorumSystem[]
   readonly observers: readonly Sid[]
+  /** The quorums of the lists of the server's last leaders, if any of them differs from its own (HISTORY-31). */
+  readonly previous?: readonly QuorumSystem[]
 }
 
 /**
@@ -58,6 +57,12 @@ export interface Server {
   /** The ensemble's voters, ascending. */
   readonly voters: readonly Sid[]
 }
+
+/**
+ * What the history that comes with a vote shows: the candidate lacks the receiver's last committed change (HISTORY-22), or no
+ * write was committed without it (HISTORY-32).
+ */
+export type Candidate = 'lacksCommitted' | 'isInEveryQuorum'
 
 /** A received vote, with its sender's state. */
 export interface Heard extends Notification {
@@ -123,7 +128,7 @@ export const nothingKnown: Omit<ElectionContext, 'server' | 'outbox'> = {
 export type ElectionEvent =
   /** The server starts, or has lost its leader, and looks for a new one. */
   | { readonly type: 'START' | 'LOOK'; readonly history: OwnHistory }
-  | ({ readonly type: 'NOTIFICATION' } & Heard)
+  | ({ readonly type: 'NOTIFICATION'; readonly candidate?: Candidate } & Heard)
   /** Nothing has arrived for some time (ELECTION-35). */
   | { readonly type: 'RESEND' }
   /** A quorum agrees with this server's vote, and the wait for a better vote has ended without one (ELECTION-46). */

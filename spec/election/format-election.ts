@@ -19,7 +19,7 @@ export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxi
  * The fields of a notification, and of a server's state, that the spec itself defines. Any other field was added by a
  * variant (a user's change of the protocol), and is printed after these.
  */
-const notificationFields = ['state', 'vote', 'round', 'from', 'type']
+const notificationFields = ['state', 'vote', 'round', 'from', 'type', 'candidate']
 const localFields = ['value', 'server', 'outbox', ...Object.keys(nothingKnown)]
 
 /**

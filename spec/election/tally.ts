@@ -54,19 +54,22 @@ export function supportersOutside(context: ElectionContext, claim: Heard): reado
 
 /**
  * Whether the given supporters are a quorum. During a reconfiguration, they must be a quorum of both configurations
- * (ELECTION-42).
+ * (ELECTION-42). They must also be a quorum of each list that the server remembers (HISTORY-31).
  */
 export function isEnough({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
-  return isQuorumOfAll(server.ensemble.quorums, sidsOf(supporters))
+  const { quorums, previous } = server.ensemble
+  return isQuorumOfAll(previous === undefined ? quorums : [...quorums, ...previous], sidsOf(supporters))
 }
 
 /**
  * Whether a leader's followers are a quorum of the active configuration. A pending configuration is ignored, because the
  * other servers may never have seen it, and requiring its quorum could keep this server from ever joining them
- * (RECONFIGURATION-44).
+ * (RECONFIGURATION-44). A quorum of the remembered lists is enough too, because the leader may still count by those (HISTORY-31).
  */
 export function isEnoughToJoin({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
-  return isQuorumOfAll(server.ensemble.quorums.slice(0, 1), sidsOf(supporters))
+  const { quorums, previous } = server.ensemble
+  const sids = sidsOf(supporters)
+  return isQuorumOfAll(quorums.slice(0, 1), sids) || (previous !== undefined && isQuorumOfAll(previous, sids))
 }
 
 /**

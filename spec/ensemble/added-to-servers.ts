@@ -30,7 +30,7 @@ const known = {
 const packetFields: { readonly [One in Packet as One['type']]: readonly Exclude<keyof One, 'type'>[] } = {
   FOLLOWERINFO: ['acceptedEpoch', 'configVersion'],
   OBSERVERINFO: ['acceptedEpoch', 'configVersion'],
-  ACKEPOCH: ['currentEpoch', 'lastZxid'],
+  ACKEPOCH: ['currentEpoch', 'lastZxid', 'needsSnapshot'],
   ACK: ['zxid'],
   REQUEST: ['request'],
   PING: [],

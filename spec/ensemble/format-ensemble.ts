@@ -48,7 +48,7 @@ function formatKnownPacket(packet: Packet): string {
     case 'NEWLEADER':
       return `NEWLEADER epoch ${packet.epoch}${packet.members === undefined ? '' : `, members ${formatMembers(packet.members)}`}`
     case 'ACKEPOCH':
-      return `ACKEPOCH current ${packet.currentEpoch}, last ${formatZxid(packet.lastZxid)}`
+      return `ACKEPOCH current ${packet.currentEpoch}, last ${formatZxid(packet.lastZxid)}${packet.needsSnapshot ? ', needs SNAP' : ''}`
     case 'SNAP':
       return `SNAP ${formatZxid(packet.zxid)} with ${formatTxns(packet.txns)}`
     case 'DIFF':

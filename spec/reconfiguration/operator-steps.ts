@@ -18,7 +18,10 @@ export type OperatedEvent =
   | Event
   /** A server starts with another list. */
   | { readonly type: 'START_WITH'; readonly list: Members }
-  | { readonly type: 'WIPE' }
+  /** An operator changes the files of a stopped server, in the step with this number. */
+  | { readonly type: 'OPERATE'; readonly act: FileAct; readonly step: number }
+
+export type FileAct = 'wipe' | 'delete logs' | 'restore' | 'override'
 
 export type OperatedStep = Omit<WorldStep, 'action' | 'world' | 'events'> & {
   readonly action: WorldStep['action'] | { readonly do: 'operate'; readonly step: number }
@@ -44,6 +47,8 @@ function isPossible(step: OperatorStep, all: readonly OwnView[]): boolean {
       return views.every(({ life }) => life === 'following')
     case 'have a leader':
       return views.some(({ life }) => life === 'leading')
+    case 'have a write':
+      return views.every(({ served, isBehind }) => served > 0 && !isBehind)
     case 'have the same zxid':
       // Under one leader, equal numbers of applied writes (`served`) imply equal zxids.
       return new Set(views.map(({ served }) => served)).size === 1
@@ -68,7 +73,14 @@ function take(step: OperatorStep, world: OperatedWorld, views: readonly OwnView[
     case 'expect':
       return { ...all, world: started, text, rules: ['RECONFIGURATION-51'] }
     case 'wipe':
-      return { ...all, events: each({ type: 'WIPE' }) }
+    case 'delete logs':
+    case 'restore':
+    case 'override': {
+      // An operator who restores all servers wants the later writes to be gone.
+      const committed = step.do === 'restore' && servers.length === views.length ? [] : world.committed
+      const events = each({ type: 'OPERATE', act: step.do, step: done + 1 })
+      return { ...all, world: { ...all.world, committed }, events }
+    }
     case 'start':
       return { ...all, world: started, events: each({ type: 'START_WITH', list: step.list }) }
     case 'stop': {

@@ -2,7 +2,7 @@
  * Elections as one step, like those of ensemble/elections.ts, but of servers that know different members: each counts votes by
  * its own list (RECONFIGURATION-43, RECONFIGURATION-50).
  */
-import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
+import { isQuorum, isQuorumToJoin, mayLead } from '../broadcast/ensemble-quorums.js'
 import { activeOf, adopt, gainsVote, isChanging, isVoter, willVote } from '../broadcast/members.js'
 import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
@@ -37,9 +37,16 @@ export type ChangingStep = Omit<WorldStep, 'action'> & {
 
 export type ChangingPart = PossibleSteps<World, OwnView, ChangingStep>
 
+/** Whether a server may vote for the candidate with this sid, apart from the order of votes. */
+export type Supports = (voter: OwnView, candidate: OwnView, sid: Sid) => boolean
+
 /** The generators of election steps. @param anyTie whether any server can win among equal histories, not only the highest sid */
-export const electionsByOwnLists = (all: readonly Sid[], anyTie: boolean): readonly ChangingPart[] => [
-  (world, views) => elections(world, views, all, anyTie),
+export const electionsByOwnLists = (
+  all: readonly Sid[],
+  anyTie: boolean,
+  supports: Supports = () => true,
+): readonly ChangingPart[] => [
+  (world, views) => elections(world, views, all, anyTie, supports),
   (world, views) => all.flatMap((sid) => joins(world, views, sid)),
   (world, views) => all.flatMap((sid) => takesOver(world, views, sid)),
 ]
@@ -50,10 +57,13 @@ function elections(
   views: readonly OwnView[],
   all: readonly Sid[],
   anyTie: boolean,
+  supports: Supports,
 ): readonly ChangingStep[] {
   const looking = all.filter((sid) => viewOf(views, sid).life === 'looking')
   return looking.flatMap((leader) => {
-    const groups = subsets(looking.filter((sid) => sid !== leader && reaches(world, leader, sid)))
+    const mayVote = (sid: Sid) =>
+      reaches(world, leader, sid) && supports(viewOf(views, sid), viewOf(views, leader), leader)
+    const groups = subsets(looking.filter((sid) => sid !== leader && mayVote(sid)))
       .map((others) => [leader, ...others].sort((a, b) => a - b))
       .filter((group) => haveElected(views, group, leader, anyTie))
     // Others can join right after. A larger group matters only if it knows newer members.
@@ -143,7 +153,7 @@ function hasQuorumFor(
   const followers = reached((view) => view.leader === leader)
   const voters = [sid, ...reached((view) => view.leader === leader || view.life === 'looking')]
   // Settled servers need no quorum of a pending configuration (RECONFIGURATION-44). With looking ones, they do (ELECTION-52).
-  return isQuorum({ ...knows, pending: null }, followers, 'epoch') || isQuorum(knows, voters, 'epoch')
+  return isQuorumToJoin(knows, followers) || isQuorum(knows, voters, 'epoch')
 }
 
 /** RECONFIGURATION-32: the server that the last leader has named leads without an election. It can be any of the successors. */

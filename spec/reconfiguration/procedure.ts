@@ -16,13 +16,19 @@ export type OperatorStep = { readonly servers: readonly Sid[]; readonly text: st
   | { readonly do: 'start'; readonly list: Members }
   /** Stopped servers lose their data: somebody deletes it, or they come back on other disks. */
   | { readonly do: 'wipe' }
+  /** Stopped servers lose their logs, and keep their other files. */
+  | { readonly do: 'delete logs' }
+  /** Stopped servers get a backup from before the first write (RESTORATION-41). */
+  | { readonly do: 'restore' }
+  /** The next list of stopped servers replaces those that they remember (HISTORY-33). */
+  | { readonly do: 'override' }
   | { readonly do: 'wait'; readonly until: Sight }
   /** Stopped servers start again by themselves, at any time from now on (RECONFIGURATION-51). */
   | { readonly do: 'expect' }
 )
 
-/** What the operator sees of some servers: each serves, each is a follower, one of them leads, or all show the same last zxid. */
-export type Sight = 'serve' | 'follow' | 'have a leader' | 'have the same zxid'
+/** What the operator sees of some servers: each serves, each is a follower, one of them leads, all show the same last zxid, or each has applied a write. */
+export type Sight = 'serve' | 'follow' | 'have a leader' | 'have the same zxid' | 'have a write'
 
 /** The servers that must come back by themselves at the end: no later step stops them. */
 export const returningIn = ({ steps }: Procedure): readonly Sid[] =>

@@ -64,6 +64,7 @@ export const machineIds = [
   'counter',
   'election',
   'follower',
+  'history',
   'leader',
   'learner-handler',
   'lease',

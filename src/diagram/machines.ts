@@ -14,6 +14,7 @@ import { serverMachine } from '../../spec/ensemble/server-machine.js'
 import { recoveryMachine } from '../../spec/files/recovery-machine.js'
 import { resignationMachine } from '../../spec/ensemble/resignation/resignation-machine.js'
 import { electionMachine } from '../../spec/election/election-machine.js'
+import { historyMachine } from '../../spec/history/history-machine.js'
 import { restorationMachine } from '../../spec/restoration/restoration-machine.js'
 import { serviceMachineOver } from '../../spec/service/service-machine.js'
 import { readOnlyMachineOver } from '../../spec/service/read-only-machine.js'
@@ -100,6 +101,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/session/ensemble/lease-machine.ts', leaseMachine),
   machineOf('spec/answers/answers-machine.ts', answersMachine),
   machineOf('spec/restoration/restoration-machine.ts', restorationMachine),
+  machineOf('spec/history/history-machine.ts', historyMachine),
   machineOf('spec/files/recovery-machine.ts', recoveryMachine),
   machineOf('spec/election/election-machine.ts', electionMachine),
   machineOf('spec/client/client-machine.ts', clientMachine),

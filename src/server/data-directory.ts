@@ -16,7 +16,8 @@ import { FolderClaim } from './storage/folder-claim.js'
 import { type Folders, foldersOf, makeFolders } from './storage/folders.js'
 import { startSessionIds } from './storage/session-ids-file.js'
 import { startPasswords } from './storage/session-secret.js'
-import { markLogFolder, requireLogs } from './storage/log-folder.js'
+import { requireLogFolder } from './storage/log-folder.js'
+import { StoredHistory } from './storage/stored-history.js'
 import { LogWriter } from './storage/log/log-writer.js'
 import type { RecoveryResult } from './storage/recovery.js'
 import { saveSnapshot, type SnapshotPlace } from './storage/snapshot/snapshot-file.js'
@@ -63,6 +64,8 @@ export class DataDirectory {
   /** The current log writer. `reopen` replaces it. */
   log: LogWriter
   readonly housekeeping: Housekeeping
+  /** The first `recover` reads it. */
+  history!: StoredHistory
   private hasRecovered = false
   private readonly fsyncTime = new FsyncTime()
   private readonly claim = new FolderClaim()
@@ -111,7 +114,7 @@ export class DataDirectory {
   async open(sid: number): Promise<SessionIds> {
     const { outside, config, logger } = this.options
     const { disk, clock } = outside
-    requireLogs(disk, this.folders)
+    requireLogFolder(disk, this.folders)
     makeFolders(disk, this.folders, config.dataDirAutocreate)
     await this.claim.take(disk, this.folders, logger)
     return startSessionIds(disk, this.folders.snapshots, sid, clock.now())
@@ -135,6 +138,7 @@ export class DataDirectory {
   recover(onApplied?: (transaction: Transaction) => void): DirectoryData {
     const { outside, config, logger, metrics } = this.options
     const { disk, clock, compression } = outside
+    if (!this.hasRecovered) this.history = new StoredHistory(disk, this.folders)
     const result = measuredRecovery(metrics, clock, {
       disk,
       compression,
@@ -145,7 +149,8 @@ export class DataDirectory {
       keepsDrafts: this.hasRecovered,
       ...(onApplied && { onApplied }),
     })
-    if (!this.hasRecovered) markLogFolder(disk, this.folders)
+    if (this.hasRecovered) this.history.reloaded(result.tree.lastProcessedZxid)
+    else this.history.open(result.tree, result.isFresh)
     this.hasRecovered = true
     // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
     for (const file of result.headlessLogs) {
@@ -179,12 +184,14 @@ export class DataDirectory {
   async close(): Promise<void> {
     this.housekeeping.stop()
     await this.suspend()
+    if (this.hasRecovered) await this.history.close()
     await this.idle()
   }
 
   /** Closes the files as they are. */
   abandon(): void {
     this.housekeeping.stop()
+    if (this.hasRecovered) this.history.abandon()
     void this.log.abandon()
   }
 

@@ -188,6 +188,7 @@ export class Server implements RunningServer, LifeContext {
     if (data.isUndeclared && !config.dbAutocreate) throw mayBeLost(config.dataDir)
     const { tree, sessions, isFresh } = data
     await this.directory.begin(data.needsSnapshot, tree, [...sessions])
+    await this.directory.history.beginRun(tree.lastProcessedZxid, this.outside.random())
     this.passwords = await this.directory.startPasswords(this.ids.upcoming, [...sessions.keys()])
     logger.info(
       {
@@ -289,6 +290,7 @@ export class Server implements RunningServer, LifeContext {
    */
   private async replaceTree(tree: DataTree, draft: string): Promise<Zxid> {
     const { core: old, directory, outside, tracer } = this
+    await directory.history.offerRestored(tree.lastProcessedZxid, outside.random())
     old.stop()
     if (!old.isIdle)
       await Promise.race([
@@ -304,6 +306,7 @@ export class Server implements RunningServer, LifeContext {
       this.fail(new StorageError(draft, reasonOf(error), adviceFor(error)))
       throw error
     }
+    directory.history.restored().catch((error: StorageError) => this.fail(error))
     old.closeAll()
     old.flush()
     stopTrace(tracer, outside.clock.steady())
@@ -330,8 +333,17 @@ export class Server implements RunningServer, LifeContext {
     const { core } = this
     core.logDurable(zxid)
     core.flush()
+    this.noteCommitted()
     this.directory.housekeeping.consider(this.directory.log)
     this.reportIdle()
+  }
+
+  /** A standalone server applies a write only once it is durable. */
+  private noteCommitted(): void {
+    const { tree } = this.core.state
+    const { history } = this.directory
+    history.advanceMark(tree.lastChangeZxid, tree.lastProcessedZxid)
+    history.saveMarkSoon(this.clock)
   }
 
   private reportIdle(): void {
@@ -359,6 +371,7 @@ export class Server implements RunningServer, LifeContext {
    */
   private tick(heardUntil: number): void {
     if (this.timers.isStopped) return
+    this.noteCommitted()
     this.replication.window.wake()
     this.core.tick(heardUntil)
     this.core.flush()

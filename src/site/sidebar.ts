@@ -32,7 +32,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     { title: 'Clients', pages: ['service', 'client', 'wire', 'authentication', 'tls'] },
     {
       title: 'Servers',
-      pages: ['quorum', 'ensemble', 'answers', 'reconfiguration', 'restoration', 'files', 'proof'],
+      pages: ['quorum', 'ensemble', 'answers', 'reconfiguration', 'restoration', 'history', 'files', 'proof'],
     },
     { title: 'Recipes', pages: ['recipes', ...recipes] },
     {

@@ -32,6 +32,7 @@ const subsystems = [
   'answers',
   'reconfiguration',
   'restoration',
+  'history',
   'proof',
   'client',
 ]

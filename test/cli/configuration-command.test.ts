@@ -9,6 +9,7 @@ import { serverSettings } from '../../src/cli/serve/server-settings.js'
 import { connect } from '../../src/client/io/connect.js'
 import { configText } from '../../src/server/config/ensemble-config.js'
 import { startMember } from '../../src/server/io/member.js'
+import { removeMark } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { list } from '../support/member-lists.js'
 import { secured } from '../support/secured-server.js'
@@ -129,7 +130,8 @@ test('RECONFIGURATION-52: the check decides as a start does, by the log too, and
   const client = await connect(`127.0.0.1:${server.port}`)
   await client.reconfigure({ join: [line(2, 'observer')] })
   await client.close()
-  t.regex(await verdict(), /^0 [^]*the members are .*observer/)
+  // A running server changes its files itself.
+  t.regex((await check(file)).join(' '), /^0 [^]*the members are .*observer/)
   await server.stop()
 
   write(line(1), line(3))
@@ -144,6 +146,7 @@ test('RECONFIGURATION-52: the check decides as a start does, by the log too, and
   t.true(refusal.includes(message.replaceAll('the environment', file)))
 
   // A crash has interrupted the installation of an empty leader's snapshot, which replaces the log.
+  removeMark(dataDir)
   const snapshot = join(dataDir, 'version-2/snapshot.0')
   renameSync(snapshot, join(dataDir, 'version-2/installing.snapshot.0'))
   t.regex(await verdict(), /^0 .*0 warnings/)

@@ -87,7 +87,7 @@ test('a procedure of operators is served as a module', async (t) => {
   const procedure = 'spec/reconfiguration/procedures/two-to-one.txt'
   const url = await explored(t, '--model', procedure)
   t.is(new URLSearchParams(url.hash.slice(1)).get('model'), procedure)
-  t.regex(await textAt(url, 'modules/own.js'), /^export const procedure = ".*restart 1 with 1/)
+  t.regex(await textAt(url, 'modules/own.js'), /^export const procedure = ".*start 1 with 1/)
 })
 
 test('an address that somebody sends opens the same path here, with the variant if it is here too', async (t) => {

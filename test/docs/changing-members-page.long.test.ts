@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { shipped, verdictOf } from '../support/procedures.js'
+import { isNight } from '../support/runs.js'
 
 const rules: Readonly<Record<string, string>> = {
   'loses writes': 'BROADCAST-71',
@@ -11,9 +12,18 @@ const rules: Readonly<Record<string, string>> = {
 }
 
 const text = readFileSync('spec/reconfiguration/README.md', 'utf8')
-const rows = [...text.matchAll(/^\| \[(\S+)\]\(\S+\) \| (.*?) \| (\d*) ?\| .*\|$/gm)]
+const rows = [...text.matchAll(/^\| \[(\S+)\]\(\S+\) \| (.*?) \| (\d*) ?\|.*\| (.*) \|$/gm)]
 
 test('the table has at least eight procedures', (t) => t.true(rows.length >= 8))
+
+/** With zoospec's servers, these have hundreds of thousands of states. */
+const large = ['three-to-five-at-once', 'three-to-five-by-kubernetes']
+
+for (const [, name = '', , , ours = ''] of rows.filter(([, each]) => isNight || !large.includes(each!)))
+  test(`${name} with zoospec's servers: ${ours}`, async (t) => {
+    t.timeout(600_000)
+    t.is((await verdictOf(shipped(name), { zoospec: true }))[0], ours === 'safe' ? 'holds' : rules[ours]!)
+  })
 
 for (const [, name = '', result = '', steps = ''] of rows)
   test(`${name}: ${result}`, async (t) => {

@@ -47,7 +47,7 @@ for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
   const run = ifInstalled(kind !== 'apache' || isApacheInstalled, 'zookeeper', test.serial)
 
   run(
-    `ELECTION-29: ${kind} ${kind === 'apache' ? 'loses' : 'keeps'} its data when one server becomes three at once`,
+    `HISTORY-22: ${kind} ${kind === 'apache' ? 'loses' : 'keeps'} its data when one server becomes three at once`,
     async (t) => {
       t.timeout(180_000)
       const ensemble = await MixedEnsemble.of([kind, kind, kind])
@@ -62,7 +62,7 @@ for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
       await ensemble.untilServing(2, 3)
       ensemble.start(1)
       if (kind === 'zoospec') {
-        await waitUntil('server 1 explains its refusal', () => ensemble.output(1).includes('ELECTION-29'))
+        await waitUntil('server 1 explains its refusal', () => ensemble.output(1).includes('HISTORY-22'))
         for (const sid of [2, 3]) await ensemble.kill(sid)
         for (const sid of [2, 3]) ensemble.wipe(sid)
         for (const sid of [2, 3]) {
@@ -77,7 +77,7 @@ for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
   )
 
   run(
-    `RECONFIGURATION-82: ${kind} has two ensembles when a server is replaced that still runs`,
+    `RECONFIGURATION-82: ${kind} has ${kind === 'apache' ? 'two ensembles' : 'one ensemble'} when a server is replaced that still runs`,
     async (t) => {
       t.timeout(180_000)
       const ensemble = await MixedEnsemble.of([kind, kind, kind, kind])
@@ -89,6 +89,10 @@ for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
       ensemble.start(4, { list: [1, 2, 4] })
       await ensemble.kill(1)
       ensemble.start(1, { list: [1, 2, 4] })
+      if (kind === 'zoospec') {
+        await waitUntil('server 1 explains why it waits', () => ensemble.output(1).includes('HISTORY-31'))
+        return t.deepEqual(await Promise.all([1, 4].map((sid) => ensemble.mode(sid))), [undefined, undefined])
+      }
       const other = await ensemble.untilServing(1, 4)
       t.is(await ensemble.untilServing(2, 3), 3)
       t.is(await create(ensemble.clientPort(3), '/written-here'), 0)

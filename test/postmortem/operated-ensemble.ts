@@ -77,8 +77,10 @@ export class Machine {
     if (this.process !== undefined) return
     this.failure = undefined
     if (this.ensemble.isCareless) this.declareNew()
-    // An operator confirms the start of a server that has lost its logs (SERVICE-78).
-    this.stopped.files.set(`${this.folders.logs}/isLogDir`, Buffer.alloc(0))
+    // An operator confirms the start of a server that has lost its logs (HISTORY-21). Without its history, it also follows any
+    // leader, as Apache's servers do.
+    for (const name of ['history', 'committed'])
+      this.stopped.files.delete(`${this.folders.snapshots}/${name}`)
     const disk = (this.disk = diskOf(this.stopped.files))
     const { config, ensemble } = readConfig(this.configuration, 'zoo.cfg')
     const { network, random, ahead } = this.ensemble

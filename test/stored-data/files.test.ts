@@ -1,6 +1,6 @@
 /** Files of earlier versions can be read. Each folder of `files/` has those of one commit. */
 // runner: alone, large
-import { cpSync, readFileSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { inspect } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
@@ -16,6 +16,7 @@ import { firstDifference, runScenario } from '../support/scenario/run-scenario.j
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { postmortemStory } from '../../src/site/animation/opened/postmortem-story.js'
 import { runCli } from '../support/cli.js'
+import { refused } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 import { SpecWorld } from '../support/scenario/spec-world.js'
@@ -68,6 +69,26 @@ for (const commit of ['8060f58', '985c210', '557b43db', 'df7baa61', '94b87f46', 
     )
   })
 }
+
+for (const release of ['0.5.0', '0.6.0'])
+  test.serial(`a data directory of ${release} is served`, (t) =>
+    assertServed(t, join(copied(t, release), 'data')),
+  )
+
+test.serial('HISTORY-41: the mark of 0.6.0 still shows that a log is missing', async (t) => {
+  const dataDir = join(copied(t, '0.6.0'), 'data')
+  rmSync(join(dataDir, 'version-2/log.e'))
+  t.regex(await refused(t, dataDir), /has committed the newer change 0xf,/)
+})
+
+test.serial('the trace of a 0.5.0 member that had run standalone is accepted', (t) => {
+  const { status, stdout } = runCli([
+    'trace',
+    'check',
+    'test/stored-data/files/0.5.0/grown-standalone.ndjson',
+  ])
+  t.is(status, 0, stdout)
+})
 
 // df7baa61 writes the same bytes as 557b43db.
 for (const [file, rule, ...commits] of [

@@ -1,5 +1,5 @@
 /** A data directory for one test: servers that fill it, and its content. */
-import { readdirSync } from 'node:fs'
+import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
@@ -67,6 +67,9 @@ export function filesOf(kind: FileKind, dataDir: string): string[] {
   const version = join(dataDir, 'version-2')
   return sorted(kind, readdirSync(version)).map(({ name }) => join(version, name))
 }
+
+/** A crash can only damage transactions that aren't committed yet, so a test that damages others removes the mark too. */
+export const removeMark = (dataDir: string): void => rmSync(join(dataDir, 'version-2', 'committed'))
 
 /** The paths of clients' znodes. */
 export function pathsOf(server: RunningServer): string[] {

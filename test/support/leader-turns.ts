@@ -22,7 +22,7 @@ export class LeaderTurns {
   private state = 'elected'
 
   constructor(private readonly trace: MemberTrace) {
-    trace.ensemble(threeServers)
+    trace.ensemble({ active: threeServers, seen: threeServers, previous: [] })
     trace.leaderBegins(startOf({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: history }), [history])
   }
 

@@ -7,7 +7,10 @@
  *     groups 1,2,3 4,5,6             groups; weights stand before
  *     capacity 2                     how many notifications a channel holds; 1 unless said
  *     has 3 zxid=9 epoch=1           what a server has when it next looks
- *     has 2 origin=empty             it was not declared to be new; also origin=standalone
+ *     has 2 origin=empty             it was not declared to be new
+ *     has 1 zxid=5 term=7            it has committed its last zxid, in the term with this id
+ *     has 1 quorums=all              no write was committed without it
+ *     has 1 origin=standalone        the same as term=1 quorums=all
  *     start 1 2                      also crash, settle, resend, look (gives up what it has settled on)
  *     deliver 1->2 3->2              the next notification from 1 to 2, then from 3 to 2
  *     deliver to 2                   what waits for 2 now
@@ -15,11 +18,10 @@
  *     lose 1->2                      what is in flight from 1 to 2 is lost
  *     establish 2                    a quorum has accepted the leader's epoch
  */
-import type { OwnHistory } from '../../../spec/election/election-types.js'
+import type { ServerData } from '../../../spec/election/election-world.js'
 import type { Sid } from '../../../spec/quorum/quorum.js'
 
-interface ServerData extends Pick<OwnHistory, 'origin'> {
-  readonly zxid?: number
+interface GivenData extends Partial<Omit<ServerData, 'peerEpoch'>> {
   readonly epoch?: number
 }
 
@@ -34,7 +36,7 @@ export type ElectionCommand =
   | { readonly type: 'weights'; readonly weights: ReadonlyMap<Sid, number> }
   | { readonly type: 'groups'; readonly groups: readonly (readonly Sid[])[] }
   | { readonly type: 'capacity'; readonly capacity: number }
-  | ({ readonly type: 'has'; readonly sid: Sid } & ServerData)
+  | { readonly type: 'has'; readonly sid: Sid; readonly data: GivenData }
   | { readonly type: 'start' | 'crash' | 'look' | 'establish'; readonly sids: readonly Sid[] }
   | { readonly type: 'settle' | 'resend'; readonly sids: readonly Sid[] }
   | { readonly type: 'deliver' | 'lose'; readonly links: readonly Link[] }
@@ -66,7 +68,7 @@ export function parseElectionCommand(line: string): ElectionCommand {
     case 'capacity':
       return { type: verb, capacity: number(words[0]) }
     case 'has':
-      return { type: verb, sid: number(words[0]), ...options(words.slice(1)) }
+      return { type: verb, sid: number(words[0]), data: options(words.slice(1)) }
     case 'lose':
       return { type: verb, links: words.map(link) }
     case 'deliver':
@@ -88,17 +90,24 @@ function pair(word: string): [Sid, number] {
   return [number(key), number(value)]
 }
 
-function options(words: readonly string[]): ServerData {
+function options(words: readonly string[]): GivenData {
   const given = new Map(words.map((word) => word.split('=') as [string, string | undefined]))
   for (const key of given.keys()) {
-    if (!['zxid', 'epoch', 'origin'].includes(key))
-      throw new ElectionCommandError(`unknown server option "${key}"; expected zxid, epoch or origin`)
+    if (!['zxid', 'epoch', 'origin', 'term', 'quorums'].includes(key))
+      throw new ElectionCommandError(
+        `unknown server option "${key}"; expected zxid, epoch, origin, term or quorums`,
+      )
   }
   const origin = given.get('origin')
   if (given.has('origin') && origin !== 'empty' && origin !== 'standalone')
     throw new ElectionCommandError(`unknown origin "${origin ?? ''}"; expected empty or standalone`)
+  if (given.has('quorums') && given.get('quorums') !== 'all')
+    throw new ElectionCommandError(`unknown quorums "${given.get('quorums') ?? ''}"; expected all`)
   return {
-    ...(origin === 'empty' || origin === 'standalone' ? { origin } : {}),
+    ...(given.has('quorums') ? { isInEveryQuorum: true } : {}),
+    ...(origin === 'empty' ? { origin } : {}),
+    ...(origin === 'standalone' ? { term: 1, isInEveryQuorum: true } : {}),
+    ...(given.has('term') ? { term: number(given.get('term')) } : {}),
     ...(given.has('zxid') ? { zxid: number(given.get('zxid')) } : {}),
     ...(given.has('epoch') ? { epoch: number(given.get('epoch')) } : {}),
   }

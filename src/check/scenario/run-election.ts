@@ -1,15 +1,9 @@
 /** The interpreter of the election's scenario files: runs their commands on the spec's machines, and records each step with its states. */
 import { type ElectionWorldAction, formatAction } from '../../../spec/election/format-election-step.js'
 import type { ElectionLocal } from '../../../spec/election/process-state.js'
-import type { ElectionWorld } from '../../../spec/election/election-world.js'
+import { arrival, type ElectionWorld, type ServerData } from '../../../spec/election/election-world.js'
 import { electionNetwork, type ElectionNetwork } from '../../../spec/election/election-network.js'
-import type {
-  ElectionEvent,
-  Ensemble,
-  History,
-  Notification,
-  On,
-} from '../../../spec/election/election-types.js'
+import type { ElectionEvent, Ensemble, Notification, On } from '../../../spec/election/election-types.js'
 import type { StepElection } from '../../../spec/election/step-election.js'
 import { isSameVote } from '../../../spec/election/vote.js'
 import { formatServer, formatVote, tellNotified } from '../../../spec/election/format-election.js'
@@ -68,7 +62,7 @@ class Run {
   private groups: readonly (readonly Sid[])[] = []
   private capacity = 1
   /** Each server's last zxid and epoch, which the command `has` sets. */
-  private readonly has = new Map<Sid, History>()
+  private readonly has = new Map<Sid, ServerData>()
   private network: ElectionNetwork | undefined
   private locals: readonly ElectionLocal[] = []
   private world!: ElectionWorld
@@ -145,12 +139,13 @@ class Run {
     return this.weights.size > 0 ? weighted(this.voters.map(member)) : majority(this.voters)
   }
 
-  private give({ sid, zxid, epoch, origin }: Extract<ElectionCommand, { type: 'has' }>): string[] {
+  private give({ sid, data }: Extract<ElectionCommand, { type: 'has' }>): string[] {
+    const { zxid, epoch, ...rest } = data
     const before = this.has.get(sid) ?? { zxid: 0, peerEpoch: 0 }
     const after = {
       zxid: zxid ?? before.zxid,
       peerEpoch: epoch ?? before.peerEpoch,
-      ...(origin && { origin }),
+      ...rest,
     }
     this.has.set(sid, after)
     if (this.network !== undefined) {
@@ -186,7 +181,9 @@ class Run {
     if (this.locals[to]!.value === 'stopped') return [`${link.to}: stopped`]
     const before = this.state
     this.replace(from, to, rest)
-    return this.take(to, { type: 'NOTIFICATION', from: link.from, ...notification }, before)
+    const { histories } = this.world
+    const candidate = this.running.servers.findIndex(({ sid }) => sid === notification.vote.leader)
+    return this.take(to, arrival(link.from, notification, histories[to]!, histories[candidate]), before)
   }
 
   private deliverAll(): string[] {

@@ -1,4 +1,5 @@
 /** `zoospec configuration`: checks a server's settings, or prints the keys of `zoo.cfg` from the table that reads them. */
+import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { TlsError } from '../../base/tls/tls-settings.js'
 import { ConfigError } from '../../server/config/config-error.js'
@@ -7,12 +8,11 @@ import { configurationPage } from '../../server/config/configuration-page.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import { clientSasl } from '../../server/io/client-sasl.js'
 import { checkStandalone } from '../../server/io/disk/check-standalone.js'
-import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { previewRecovery } from '../../server/io/disk/preview-recovery.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
 import { StorageError } from '../../server/storage/errors.js'
 import { foldersOf } from '../../server/storage/folders.js'
-import { requireLogs } from '../../server/storage/log-folder.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { settingFlags } from '../serve/setting-flags.js'
 import { findStartSettings, type StartSettings, takeOwnLine } from '../serve/start-settings.js'
@@ -71,10 +71,8 @@ async function checkSettings(
   reportOpenAccess(config, logger)
   if (ensemble === undefined) {
     checkStandalone(config.dataDir, settings.alone, file ?? 'the environment', logger)
-    requireLogs(
-      new FileDisk(),
-      foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir)),
-    )
+    const folders = foldersOf(resolve(config.dataDir), config.dataLogDir && resolve(config.dataLogDir))
+    if (existsSync(folders.snapshots)) previewRecovery(folders, config)
   } else {
     // It loads a whole member.
     const sid = (await import('./check-members.js')).checkMembers(settings, ensemble, environment, logger)

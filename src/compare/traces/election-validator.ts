@@ -5,11 +5,11 @@ import { isLooking } from '../../../spec/election/process-state.js'
 import { type ElectionState, stopped } from '../../../spec/election/step-election.js'
 import type { ElectionEvent, On, Send, Server } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
-import { hierarchical, majority } from '../../../spec/quorum/quorum.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { compiledElection } from './compiled-election.js'
 import { ElectionDeadlines } from './deadlines/election-deadlines.js'
 import type { EnsembleInput } from '../../server/trace/member-input.js'
+import { quorumsIn } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
@@ -65,7 +65,7 @@ export class ElectionValidator {
       return reject(event, 'ELECTION-77', `${input.type} comes before a round with the new members`, [
         'START',
       ])
-    const taken = { ...(plain(input) as object), ...restart } as ElectionEvent
+    const taken = upgradeEvent({ ...(plain(input) as object), ...restart } as ElectionEvent, spec)
     const step = stepElection(spec, taken)
     if (step === null)
       return reject(
@@ -97,12 +97,20 @@ export class ElectionValidator {
   }
 }
 
-function serverIn({ member, next, ...active }: EnsembleInput): Server {
+function serverIn({ member, next, previous, ...active }: EnsembleInput): Server {
   const lists = next === undefined ? [active] : [active, next]
-  const quorums = lists.map(({ voters, groups }) =>
-    groups.length === 0 ? majority(voters) : hierarchical(groups),
-  )
-  return serverOf(member, { quorums, observers: lists.flatMap(({ observers }) => observers) })
+  return serverOf(member, {
+    quorums: lists.map(quorumsIn),
+    observers: lists.flatMap(({ observers }) => observers),
+    ...(previous && { previous: previous.map(quorumsIn) }),
+  })
+}
+
+/** A trace of 0.5.0 marks a formerly standalone server instead of the candidates that it refuses: all with another zxid. */
+function upgradeEvent(event: ElectionEvent, { context: { own } }: ElectionState): ElectionEvent {
+  const isRefused =
+    event.type === 'NOTIFICATION' && String(own.origin) === 'standalone' && event.vote.zxid !== own.zxid
+  return isRefused ? { ...event, candidate: 'lacksCommitted' } : event
 }
 
 /** Converts the trace's bigints to the numbers that the spec uses. */

@@ -5,12 +5,13 @@
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { type LeaderEvent, learnerOf, type Learner, put } from '../../../spec/broadcast/leader-context.js'
 import { gainsVote } from '../../../spec/broadcast/members.js'
-import { makeZxid, type Sid, follows, type Zxid, formatZxid } from '../../../spec/broadcast/zxid.js'
+import { makeZxid, type Sid, follows, type Zxid } from '../../../spec/broadcast/zxid.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { LeaderDuties } from './deadlines/leader-duties.js'
 import { hasVersions } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import { reconfigOf, beginLeader, countVersion, type LeaderTurn, type SpecLeader } from './spec-leader.js'
+import { isSamePacket, packetText, type SentPacket, zxidOf } from './sent-packet.js'
 import { RejectionError, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 import type {
@@ -159,8 +160,18 @@ export class LeaderValidator {
         const version = this.isVersioned ? countVersion(input, this.begins, this.spec.context) : {}
         return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch, ...version }]
       }
-      case 'ACKEPOCH':
-        return [{ type: 'ACKEPOCH', from, currentEpoch: input.currentEpoch, lastZxid: Number(input.zxid) }]
+      case 'ACKEPOCH': {
+        const { currentEpoch, zxid, needsSnapshot } = input
+        return [
+          {
+            type: 'ACKEPOCH',
+            from,
+            currentEpoch,
+            lastZxid: Number(zxid),
+            ...(needsSnapshot && { needsSnapshot }),
+          },
+        ]
+      }
       case 'ACK':
         return [{ type: 'ACK', from, zxid: Number(input.zxid) }]
       case 'SYNC':
@@ -402,32 +413,4 @@ function olderLog(
   const older = [...known].filter((zxid) => zxid < first).sort((a, b) => a - b)
   const hasNoGap = older.every((zxid, at) => follows(older[at + 1] ?? first, zxid))
   return hasNoGap ? older.map((zxid) => ({ zxid, request: zxid })) : []
-}
-
-// Compares a leader's packets in a trace with the spec's.
-
-/** A packet in a trace, with a zxid in place of its transaction. `to` is the learner's connection. */
-interface SentPacket {
-  readonly to: number
-  readonly type: LeaderPacket['type']
-  readonly zxid?: bigint
-  readonly epoch?: number
-}
-
-function isSamePacket(due: LeaderPacket, sent: SentPacket): boolean {
-  if (due.type !== sent.type) return false
-  if ('epoch' in due) return due.epoch === sent.epoch
-  const zxid = zxidOf(due)
-  return zxid === undefined || zxid === Number(sent.zxid)
-}
-
-function packetText(packet: LeaderPacket | SentPacket): string {
-  if ('epoch' in packet) return `${packet.type} ${packet.epoch}`
-  const zxid = 'to' in packet ? packet.zxid : zxidOf(packet)
-  return zxid === undefined ? packet.type : `${packet.type} ${formatZxid(Number(zxid))}`
-}
-
-function zxidOf(packet: LeaderPacket): number | undefined {
-  if ('txn' in packet) return packet.txn.zxid
-  return 'zxid' in packet ? packet.zxid : undefined
 }

@@ -85,7 +85,10 @@ export class SpecLeader {
     if (step === null) return null
     this.value = step.value
     this.context = step.context
-    const { sends, closes, notes } = step.context
+    const { sends, closes, notes, ensemble } = step.context
+    // HISTORY-30b: an established leader counts by its own list alone.
+    if (ensemble.previous !== undefined && notes.some(({ type }) => type === 'established'))
+      this.context = { ...this.context, ensemble: { ...ensemble, previous: [] } }
     for (const closed of closes) this.startedSnapshots.delete(closed)
     if (isNewOrGone(event)) this.startedSnapshots.delete(event.from)
     const packets = sends as readonly LeaderSend[]

@@ -77,3 +77,7 @@ export function silenceText(
 export function acceptedBy({ learner, message }: On<'ACKEPOCH'>): bigint | undefined {
   return message.currentEpoch === -1 || message.lastZxid === -1n ? undefined : learner.voter
 }
+
+/** The zxid from which a learner is synchronized. No log reaches back to -1, so that zxid leads to SNAP (HISTORY-23). */
+export const zxidToContinue = ({ lastZxid, needsSnapshot }: On<'ACKEPOCH'>['message']): bigint =>
+  needsSnapshot === true ? -1n : lastZxid

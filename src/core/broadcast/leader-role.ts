@@ -12,7 +12,14 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
 import { assertAtMost, counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
-import { acceptedBy, aheadText, outdatedText, silenceText, unexpectedText } from './admission.js'
+import {
+  acceptedBy,
+  zxidToContinue,
+  aheadText,
+  outdatedText,
+  silenceText,
+  unexpectedText,
+} from './admission.js'
 import { Commits } from './commits.js'
 import type { HalfTicks } from './half-ticks.js'
 import type { Arrival, Info, LeaderEvent, On } from './leader-event.js'
@@ -166,8 +173,10 @@ export class LeaderRole implements LearnersLeader {
     const { currentEpoch, lastZxid } = event.message
     const { currentEpoch: own, lastZxid: last, quorums } = this.options
     // RECONFIGURATION-45: a server without a vote in the active configuration is accepted even if it is ahead, because the
-    // pending configuration may have no quorum without it.
-    if (!this.isOffered(event) || quorums.active?.isVoter(event.learner.sid) === false) return false
+    // pending configuration may have no quorum without it. So is one without a vote in the remembered lists (HISTORY-31).
+    const { sid } = event.learner
+    if (!this.isOffered(event) || quorums.active?.isVoter(sid) === false || quorums.isNewVoter?.(sid))
+      return false
     return currentEpoch > own || (currentEpoch === own && lastZxid > last)
   }
 
@@ -186,7 +195,7 @@ export class LeaderRole implements LearnersLeader {
   acceptLearner(event: On<'ACKEPOCH'>): void {
     const { learner, message } = event
     this.accepted.add(acceptedBy(event))
-    learner.lastZxid = message.lastZxid
+    learner.lastZxid = zxidToContinue(message)
     this.advance(learner, 'WAIT')
   }
 
@@ -201,7 +210,7 @@ export class LeaderRole implements LearnersLeader {
   }
 
   synchronizeLate({ learner, message }: On<'ACKEPOCH'>): void {
-    learner.lastZxid = message.lastZxid
+    learner.lastZxid = zxidToContinue(message)
     this.synchronize(learner)
   }
 

@@ -15,6 +15,8 @@ export interface Quorums {
   isQuorum(sids: ReadonlySet<bigint>, zxid?: Zxid): boolean
   /** While a configuration is pending, this holds the quorums of the active configuration, ignoring the pending one. */
   readonly active?: Quorums | undefined
+  /** HISTORY-31: whether the list has changed by a restart, and a server had no vote in any list of an earlier leader. */
+  isNewVoter?(sid: bigint): boolean
 }
 
 /**

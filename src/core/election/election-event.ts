@@ -2,11 +2,15 @@
 import type { PeerState } from '../wire/peer/notification.js'
 import type { OwnHistory, Vote } from './vote.js'
 
+/** What a candidate's history shows: it lacks the receiver's last committed change (HISTORY-22), or no write was committed without it (HISTORY-32). */
+export type Candidate = 'lacksCommitted' | 'isInEveryQuorum'
+
 export interface PeerNotification {
   readonly from: bigint
   readonly state: PeerState
   readonly vote: Vote
   readonly round: bigint
+  readonly candidate?: Candidate | undefined
 }
 
 export type ElectionEvent =

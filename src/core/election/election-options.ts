@@ -14,10 +14,10 @@ export interface ElectionOptions {
   readonly hasObservers: boolean
   isQuorum(sids: ReadonlySet<bigint>): boolean
   /**
-   * RECONFIGURATION-44: whether the given servers are a quorum of the active configuration, ignoring a pending one. This
-   * method may be omitted if no configuration can be pending.
+   * Whether this server joins a leader on which the given servers have settled. They must be a quorum of the active
+   * configuration (RECONFIGURATION-44), or of the remembered lists (HISTORY-31). By default, `isQuorum` decides.
    */
-  isActiveQuorum?(sids: ReadonlySet<bigint>): boolean
+  isQuorumToJoin?(sids: ReadonlySet<bigint>): boolean
   /** Whether a server is a voter in the active configuration, and not only in a pending one. */
   isActive(sid: bigint): boolean
   /** Whether a voter may be elected: its weight is not 0 (ELECTION-14). */

@@ -1,12 +1,17 @@
 /** These types are the inputs that a server passes to its election, and the effects that it gets back and executes in order. */
 import type { Notification } from '../wire/peer/notification.js'
-import type { ElectionEvent } from './election-event.js'
+import type { Candidate, ElectionEvent } from './election-event.js'
 import type { OwnHistory, Vote } from './vote.js'
 
 export type ElectionInput =
   /** This server has started or has lost its leader, and must look for one (ELECTION-23, ELECTION-24). */
   | { readonly type: 'LOOK'; readonly history: OwnHistory }
-  | { readonly type: 'HEARD'; readonly from: bigint; readonly notification: Notification }
+  | {
+      readonly type: 'HEARD'
+      readonly from: bigint
+      readonly notification: Notification
+      readonly candidate?: Candidate | undefined
+    }
   /** An attempt to connect to the server `sid` has failed (ELECTION-49). */
   | { readonly type: 'UNREACHABLE'; readonly sid: bigint }
   /** The leader's epoch is established (ELECTION-58). */

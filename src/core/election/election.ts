@@ -8,7 +8,6 @@
  * represents each state as a number.
  */
 import { compile } from '../machine/compile.js'
-import type { Notification } from '../wire/peer/notification.js'
 import type { ElectionEvent } from './election-event.js'
 import { electionMachine } from './election-machine.js'
 import type { ElectionOptions } from './election-options.js'
@@ -78,7 +77,7 @@ export class Election {
         this.settleEarly()
         break
       case 'HEARD':
-        this.hear(input.from, input.notification)
+        this.hear(input)
         break
       case 'UNREACHABLE':
         this.unreachableAt.set(input.sid, now)
@@ -102,7 +101,7 @@ export class Election {
     return this.effects
   }
 
-  private hear(from: bigint, notification: Notification): void {
+  private hear({ from, notification, candidate }: Extract<ElectionInput, { type: 'HEARD' }>): void {
     const { voting } = this
     const { state, leader, zxid, peerEpoch, round } = notification
     // ELECTION-62: only a notification from a voter restarts the timer for resending this server's vote.
@@ -110,7 +109,7 @@ export class Election {
     this.unreachableAt.delete(from)
     this.transition({
       type: 'NOTIFICATION',
-      heard: { from, state, vote: { leader, zxid, peerEpoch }, round },
+      heard: { from, state, vote: { leader, zxid, peerEpoch }, round, candidate },
     })
     if (state === 'LOOKING' && round === this.round) voting.voted.add(from)
     this.settleEarly()

@@ -12,8 +12,8 @@ export interface History {
 
 /** A server's own history, and what it knows about the data behind it. */
 export interface OwnHistory extends History {
-  /** `empty`: it presumes that the ensemble is new (ELECTION-22). `standalone`: it wrote its data alone (ELECTION-29). */
-  readonly origin?: 'empty' | 'standalone'
+  /** `empty`: it presumes that the ensemble is new (ELECTION-22). */
+  readonly origin?: 'empty'
 }
 
 /** A vote consists of the proposed leader's sid, epoch and last zxid (ELECTION-11). */

@@ -66,9 +66,12 @@ export class VoterState {
     return heard.state === 'LOOKING'
   }
 
-  /** ELECTION-22: whether an empty server learns that its ensemble has had a leader before. */
-  disprovesNewEnsemble({ heard }: NotificationEvent): boolean {
-    return this.history.origin === 'empty' && heard.vote.peerEpoch > 0n
+  /**
+   * ELECTION-22: whether an empty server learns that its ensemble has had a leader before. That doesn't matter if the
+   * candidate has every committed write (HISTORY-32).
+   */
+  disprovesNewEnsemble({ heard: { vote, candidate } }: NotificationEvent): boolean {
+    return this.history.origin === 'empty' && vote.peerEpoch > 0n && candidate !== 'isInEveryQuorum'
   }
 
   /** ELECTION-33: whether the sender is in an earlier round. Its vote is stale, so it is answered and not counted. */
@@ -84,7 +87,7 @@ export class VoterState {
     const { state, vote } = heard
     if (state === 'OBSERVING') return true
     if (!this.options.voters.has(vote.leader) && !this.isFromObserverAhead(heard)) return true
-    if (this.endangersStandaloneData(heard)) return true
+    if (this.endangersCommitted(heard)) return true
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
@@ -137,7 +140,7 @@ export class VoterState {
   isDecidedOutside({ heard }: NotificationEvent): boolean {
     if (!isSettled(heard.state)) return false
     const supporters = this.tally.supportersOutside(heard)
-    if (!(this.options.isActiveQuorum?.(supporters) ?? this.options.isQuorum(supporters))) return false
+    if (!(this.options.isQuorumToJoin?.(supporters) ?? this.options.isQuorum(supporters))) return false
     return this.confirmsOwnLeadership(heard) ?? this.tally.hasLeaderOutside(heard)
   }
 
@@ -336,11 +339,10 @@ export class VoterState {
     return isFirstVote && round > this.round && !this.options.isActive(from)
   }
 
-  /** ELECTION-29: whether a vote could make a formerly standalone server follow a leader with other data. */
-  private endangersStandaloneData({ state, vote }: PeerNotification): boolean {
-    const { origin, zxid, peerEpoch } = this.history
-    if (origin !== 'standalone' || vote.zxid === zxid) return false
-    return state !== 'LOOKING' || isGreater(vote, { leader: vote.leader, zxid, peerEpoch })
+  /** HISTORY-22: whether a vote could make this server follow a leader that lacks its last committed change. */
+  private endangersCommitted({ state, vote, candidate }: PeerNotification): boolean {
+    if (candidate !== 'lacksCommitted') return false
+    return state !== 'LOOKING' || isGreater(vote, this.initialVote(this.history))
   }
 
   private endRound(): void {

@@ -57,6 +57,7 @@ export class DataTree extends ZnodeTable {
   /** FILES-24: applies a transaction that has been agreed on. */
   apply({ header, txn, digest }: Transaction, onChange: ChangeListener, asked?: Request): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
+    if (isChange(txn) && header.zxid > this.lastChangeZxid) this.lastChangeZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange, asked)
     this.quotas.flush()
     this.digest?.applied(header.zxid, digest)
@@ -252,6 +253,12 @@ export class DataTree extends ZnodeTable {
     node.mtime = time
     this.changed(configPath, node)
   }
+}
+
+/** HISTORY-12: sessions and refused writes are no changes, because a server that was only read has nothing to lose. */
+function isChange(txn: Txn | MultiTxnPart): boolean {
+  if (txn.op === 'multi') return txn.txns.some(isChange)
+  return txn.op !== 'createSession' && txn.op !== 'closeSession' && txn.op !== 'error' && txn.op !== 'check'
 }
 
 /** TREE-82: a part that is logged as `create` answers with a Stat if its client asked for `create2`. */

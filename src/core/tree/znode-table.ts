@@ -37,6 +37,8 @@ export class ZnodeTable {
   protected readonly quotas: QuotaCounts
   protected readonly listless = new Set<string>()
   readonly digest: TreeDigest | undefined
+  /** HISTORY-12: the last transaction that changed a znode. A snapshot doesn't show when an ACL was set. */
+  lastChangeZxid: Zxid = 0n
   private readonly kinds: NodeLifecycle
   /** The earlier versions of the tree that unfinished snapshots still need. */
   private readonly frozen: FrozenTree[] = []
@@ -244,6 +246,9 @@ export class ZnodeTable {
     const node = this.nodes.add(path, data, acl)
     copyBytes(words, statAt, storedStatSize, node.chunk.words, node.at + Field.czxid)
     if (node.acl === unknownAcl) this.listless.add(path)
+    const { mzxid, pzxid } = node
+    const changed = mzxid > pzxid ? mzxid : pzxid
+    if (changed > this.lastChangeZxid && path !== configPath) this.lastChangeZxid = changed
     this.insert(path, node, path === '' ? undefined : this.restoring.node)
   }
 

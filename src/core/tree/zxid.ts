@@ -9,6 +9,8 @@ export const lastEpoch = 0x7fff_ffff
 /** The epochs in which stopped servers are restored are its multiples (RESTORATION-41). */
 export const restorationStride = 100_000
 
+export const maxZxid = (1n << 63n) - 1n
+
 export function makeZxid(epoch: number, counter: bigint | number = 0n): Zxid {
   return (BigInt(epoch) << 32n) | BigInt(counter)
 }

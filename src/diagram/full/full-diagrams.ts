@@ -78,6 +78,7 @@ export const fullDiagrams: Readonly<Record<string, FullDiagramStyle>> = {
   sessionServer: { colour: 'leading' },
   lease: { colour: 'client' },
   restoration: { colour: 'leading' },
+  history: { colour: 'looking' },
   recovery: { colour: 'looking' },
   answers: { colour: 'leading' },
   lock: { colour: 'client', closed: ['trying', 'leaving'] },

@@ -7,10 +7,10 @@ import type { Disk } from '../storage/disk.js'
 import { EpochFiles } from '../storage/epoch-files.js'
 import type { Folders } from '../storage/folders.js'
 import { finishInstalling, installRestored } from '../storage/snapshot/install-snapshot.js'
-import { markLogFolder } from '../storage/log-folder.js'
 import { lastZxidIn } from '../storage/last-zxid.js'
 import { receiveSnapshot } from '../storage/snapshot/receive-snapshot.js'
 import { saveSnapshot } from '../storage/snapshot/snapshot-file.js'
+import { StoredHistory } from '../storage/stored-history.js'
 import type { TreeOptions } from '../../core/tree/data-tree.js'
 import {
   epochOf,
@@ -46,6 +46,7 @@ export async function restoreStoppedServer(
   finishInstalling(disk, folders)
   const { tree, zxid: newest } = await receiveSnapshot(place, snapshot, treeOptions)
   const last = lastZxidIn(disk, folders)
+  const history = new StoredHistory(disk, folders)
   const epochs = new EpochFiles(disk, folders.snapshots)
   epochs.load(last)
   const counter = ((tree.digest?.value ?? 0n) + newest) & 0x7fff_ffffn // half of the counters stay for writes
@@ -55,11 +56,12 @@ export async function restoreStoppedServer(
   const draft = (await saveSnapshot(place, tree, [], undefined, 'tmp.'))!
   // RESTORATION-45: without the files, a start takes the epoch of the data.
   const isMember = epochs.areThere
+  await history.offerRestored(zxid)
   if (isMember) await epochs.writeAccepted(epochOf(zxid))
   const finishEpoch = isMember ? await epochs.prepareCurrent(epochOf(zxid)) : undefined
   installRestored(disk, folders, draft)
   await finishEpoch?.()
-  markLogFolder(disk, folders)
+  await history.restored()
   return { zxid, znodes: tree.size }
 }
 

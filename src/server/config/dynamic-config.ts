@@ -14,6 +14,10 @@ export function readConfigText(text: string, name: string): EnsembleConfig {
   return readEnsemble(lines.filter(isOfMembers), name, BigInt(`0x${digits}`))
 }
 
+/** Parses the single line that `serversText` writes. Throws {@link ConfigError}. */
+export const readServersText = (line: string, name: string): EnsembleConfig =>
+  readConfigText(line.replaceAll(/ (?=\w+\.\d+=)/g, '\n'), name)
+
 /** The text of `zoo.cfg.dynamic.VERSION`, as Apache writes it: sorted, and the version is in the file's name alone. */
 export function dynamicFileText(ensemble: EnsembleConfig): string {
   const lines = configText(ensemble).split('\n')

@@ -78,6 +78,9 @@ export function configText({ members, groups, weights, version = 0n }: EnsembleC
 export const serversText = (ensemble: EnsembleConfig): string =>
   configText(ensemble).split('\n').slice(0, -1).join(' ')
 
+/** The sids of the voters, for messages. */
+export const formatVoters = ({ members }: EnsembleConfig): string => votersOf(members).join(', ')
+
 export const hasSameServers = (one: EnsembleConfig, other: EnsembleConfig): boolean =>
   serversText(one) === serversText(other)
 

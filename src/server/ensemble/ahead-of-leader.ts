@@ -1,4 +1,4 @@
-/** Warns that this server can't follow its leader, because of the leader's epoch (BROADCAST-26, BROADCAST-67, RESTORATION-46). */
+/** Warns that this server can't follow its leader, because of the leader's epoch or history (BROADCAST-26, BROADCAST-67, RESTORATION-46, HISTORY-24). */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -39,12 +39,9 @@ export class EpochRefusals {
     this.offered = epoch
     this.isLasting = epoch < epochs.accepted && this.times >= maxTries
     if (!this.isLasting) return
-    const now = this.clock.elapsed()
     const zxid = tree.lastProcessedZxid
-    this.warnings.tick(now)
-    this.warnings.write(
+    this.warn(
       'ahead',
-      now,
       { leader: String(leader), epoch, acceptedEpoch: epochs.accepted, zxid: formatHex(zxid) },
       epochOf(zxid) > epoch ? this.ofData(leader) : ofEpoch(leader),
     )
@@ -53,16 +50,24 @@ export class EpochRefusals {
   /** This server has left its leader at a packet with a zxid. */
   leftAt(zxid: Zxid, leader: bigint): void {
     if (epochOf(zxid) <= this.offered) return
-    this.isLasting = true
-    const now = this.clock.elapsed()
-    this.warnings.tick(now)
-    this.warnings.write(
+    this.warn(
       'behind',
-      now,
       { leader: String(leader), epoch: this.offered, zxid: formatHex(zxid) },
       `this server can't follow the leader, server ${leader}, because the leader's data are of a later epoch than the one that it leads. ` +
         'Probably a backup was restored on a running Apache server. Save the leader’s data with zoospec backup, stop all servers, and run zoospec restore in the dataDir of each',
     )
+  }
+
+  /** The leader's history lacks a change that this server has committed. */
+  lacksCommitted(explanation: string): void {
+    this.warn('history', {}, explanation)
+  }
+
+  private warn(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
+    const now = this.clock.elapsed()
+    this.isLasting = true
+    this.warnings.tick(now)
+    this.warnings.write(kind, now, fields, message)
   }
 
   private ofData(leader: bigint): string {

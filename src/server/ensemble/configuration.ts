@@ -6,7 +6,7 @@ import type { Logger } from '../../base/platform/logger.js'
 import { assert } from '../../core/assert.js'
 import { StorageError } from '../storage/errors.js'
 import { ConfigError } from '../config/config-error.js'
-import { readConfigText } from '../config/dynamic-config.js'
+import { readConfigText, readServersText } from '../config/dynamic-config.js'
 import {
   configText,
   type EnsembleConfig,
@@ -14,6 +14,7 @@ import {
   hasSameVotes,
   isFromReconfig,
   serversText,
+  verifierOf,
   versionOf,
 } from '../config/ensemble-config.js'
 import type { Member } from '../config/members.js'
@@ -30,12 +31,22 @@ interface ConfigurationOptions {
   readonly own?: Member | undefined
 }
 
+/** The lists by which a server counts. `seen` is the proposed configuration, or else `active`. */
+export type CountedLists = Pick<Configuration, 'active' | 'seen' | 'previous'>
+
+const noLists: readonly EnsembleConfig[] = []
+
 export class Configuration {
   private proposed: EnsembleConfig | undefined
   /** The highest version received from a peer whose voters equal those of the active configuration. */
   private sameVotersVersion = 0n
   /** The last text of each server, to skip repeated ones: every notification has it. */
   private readonly heard = new Map<bigint, string>()
+
+  /** HISTORY-30: the lists of this server's last leaders. */
+  private remembered: readonly EnsembleConfig[] = []
+  /** The same lists, unless they all have the votes of this server's own. */
+  private unlike = noLists
 
   private current: EnsembleConfig
   /** The active configuration at the start, if configurations are stored. */
@@ -60,6 +71,51 @@ export class Configuration {
     files.open(data)
     this.current = this.opened = files.active
     this.proposed = files.pending
+  }
+
+  /** HISTORY-33: whether an operator has chosen the list of this start, or it replaces a reconfig with the same voters. */
+  isChosen({ logged, currentEpoch }: LoadedData): boolean {
+    const row = this.options.files?.decide(logged, currentEpoch).row
+    return row === 'chosen' || row === 'static'
+  }
+
+  /** @param lines lists from `toRemembered` */
+  remember(lines: readonly string[]): void {
+    this.remembered = lines.map((line) => readServersText(line, 'a list in the file history'))
+    const before = this.unlike.map(serversText).join()
+    const isAlike = this.remembered.every((list) => hasSameVotes(list, this.current))
+    this.unlike = isAlike ? noLists : this.remembered
+    if (!this.hasLeadersVersion && this.unlike.map(serversText).join() !== before) this.changed(false)
+  }
+
+  /** A leader's configuration as one line. A leader that sends none is taken to have this server's. */
+  toRemembered(text: string | undefined): string {
+    return serversText((text ? this.read(text, 'the leader') : undefined) ?? this.current)
+  }
+
+  /** HISTORY-31: the remembered lists, if any of them differs from this server's own. A leader needs a quorum of each of them too. */
+  get previous(): readonly EnsembleConfig[] {
+    return this.hasLeadersVersion ? noLists : this.unlike
+  }
+
+  /** HISTORY-32: whether no write was committed without a server. Returns undefined if this server knows of no leader. */
+  isInEveryQuorum(sid: bigint): boolean | undefined {
+    const needs = (list: EnsembleConfig) => {
+      const verifier = verifierOf(list)
+      return !verifier.isQuorum(verifier.voters.difference(new Set([sid])))
+    }
+    const lists = this.hasLeadersVersion ? [this.current, this.seen] : this.remembered
+    return lists.length === 0 ? undefined : lists.every(needs)
+  }
+
+  /** HISTORY-31: whether the list has changed by a restart, and a server had no vote in any list of an earlier leader. */
+  isNewVoter(sid: bigint): boolean {
+    return this.previous.length > 0 && !this.previous.some((list) => verifierOf(list).isVoter(sid))
+  }
+
+  /** A configuration with a version comes from a leader, so the stored ones tell by which lists that leader has counted. */
+  private get hasLeadersVersion(): boolean {
+    return versionOf(this.seen) > 0n
   }
 
   /** Sets the callbacks for changes of the seen or (`isActive`) of the active configuration, and for a failed write. */

@@ -5,22 +5,23 @@ import type { ElectionEffect, ElectionInput } from '../../core/election/election
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
 import { withSharedNames, without } from '../../core/election/known-addresses.js'
 import { RepeatFilter } from '../../core/election/repeated-notifications.js'
-import { type OwnHistory, unknownZxid } from '../../core/election/vote.js'
+import { isGreater, type OwnHistory, unknownZxid } from '../../core/election/vote.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
 import type { ServerConfig } from '../config/config.js'
-import { configText, type EnsembleConfig, serversText, verifierOf } from '../config/ensemble-config.js'
+import { configText, formatVoters, serversText, verifierOf } from '../config/ensemble-config.js'
 import { ConfigError } from '../config/config-error.js'
 import { overrideRisk } from './list-refusal.js'
-import { explainAbstention } from './explain-abstention.js'
-import type { Configuration } from './configuration.js'
+import { explainAbstention, explainPreviousLists } from './explain-abstention.js'
+import { Candidates, type OwnCandidacy } from './candidates.js'
+import type { Configuration, CountedLists } from './configuration.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { ElectionPort } from './election-port.js'
 import type { ElectionService } from './ensemble-options.js'
 import type { OwnData } from './member-data.js'
-import { bothQuorums } from './membership.js'
+import { jointQuorums } from './membership.js'
 import type { MemberTrace } from './member-trace.js'
 import type { NameCache } from './name-cache.js'
 
@@ -68,9 +69,10 @@ export async function openElection(
   return service
 }
 
-/** A server's options for elections. `seen`: a proposed configuration that may replace the active one. */
-export function electionOptions(sid: bigint, ensemble: EnsembleConfig, seen = ensemble): ElectionOptions {
-  const verifier = bothQuorums(ensemble, seen)
+export function electionOptions(sid: bigint, lists: CountedLists): ElectionOptions {
+  const { active: ensemble, seen } = lists
+  const previous = lists.previous.map(verifierOf)
+  const verifier = jointQuorums(lists)
   const active = verifierOf(ensemble)
   const members = [...ensemble.members.values(), ...seen.members.values()]
   const isListed = ensemble.members.has(sid) || seen.members.has(sid)
@@ -81,7 +83,8 @@ export function electionOptions(sid: bigint, ensemble: EnsembleConfig, seen = en
     voters: verifier.voters,
     hasObservers: members.some(({ role }) => role === 'observer'),
     isQuorum: (sids) => verifier.isQuorum(sids),
-    isActiveQuorum: (sids) => active.isQuorum(sids),
+    isQuorumToJoin: (sids) =>
+      active.isQuorum(sids) || (previous.length > 0 && previous.every((list) => list.isQuorum(sids))),
     isActive: (of) => ensemble.members.get(of)?.role === 'participant',
     canLead: (leader) => verifier.weightOf(leader) > 0n,
     configText: configText(ensemble),
@@ -95,6 +98,7 @@ class MemberElection implements ElectionService {
   /** The server's data when the search began. */
   private history = noHistory
   private abstained: (() => void) | undefined
+  private candidates: Candidates | undefined
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
@@ -142,12 +146,11 @@ class MemberElection implements ElectionService {
   }
 
   private begin(): Election {
-    const { sid, trace, config } = this.options
+    const { sid, trace, config, configuration } = this.options
     const { minNotificationInterval, maxNotificationInterval } = config
-    const { active, seen } = this.options.configuration
     const intervals = { first: minNotificationInterval, longest: maxNotificationInterval }
-    trace?.ensemble(active, seen, intervals)
-    return new Election(electionOptions(sid, active, seen), intervals)
+    trace?.ensemble(configuration, intervals)
+    return new Election(electionOptions(sid, configuration), intervals)
   }
 
   private hear(from: bigint, notification: Notification): void {
@@ -162,12 +165,18 @@ class MemberElection implements ElectionService {
     configuration.received(from, notification.config, this.isLooking) // ELECTION-77, RECONFIGURATION-43
     if (configuration.hasFailed) return // RECONFIGURATION-22
     if (configuration.active !== active) this.membersChanged()
-    this.tell({ type: 'HEARD', from, notification })
+    const heard = {
+      type: 'HEARD',
+      from,
+      notification,
+      candidate: this.candidates?.hear(notification),
+    } as const
+    this.tell(heard)
     if (this.history.origin === 'empty' && this.election.history.zxid === unknownZxid) {
       this.history = this.election.history
       this.abstained?.()
       // The new round needs this notification too, and its sender may not repeat it at once (ELECTION-63).
-      this.tell({ type: 'HEARD', from, notification })
+      this.tell(heard)
     }
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
   }
@@ -192,8 +201,8 @@ class MemberElection implements ElectionService {
       case 'SEND': {
         const { to, notification } = effect
         trace?.notified(to, notification)
-        if (!this.repeated.isRepeat(to, notification, this.now())) connections.send(to, notification)
-        return
+        if (this.repeated.isRepeat(to, notification, this.now())) return
+        return connections.send(to, { ...notification, history: this.candidates?.historyFor(notification) })
       }
       case 'CONNECT_ALL':
         return connections.connectAll()
@@ -220,8 +229,9 @@ class MemberElection implements ElectionService {
     })
   }
 
-  look({ epoch, ...data }: OwnData, abstained?: () => void): void {
+  look({ epoch, ...data }: OwnData, abstained?: () => void, history?: OwnCandidacy): void {
     this.abstained = abstained
+    this.candidates = history && new Candidates(this.options.sid, history)
     this.isLooking = true
     this.isWithdrawn = false
     this.lookingSince = this.now()
@@ -232,11 +242,12 @@ class MemberElection implements ElectionService {
     this.tell({ type: 'LOOK', history: this.claimedHistory })
   }
 
-  /** RECONFIGURATION-48: a server that votes only in the pending configuration doesn't compete with its data. */
+  /** RECONFIGURATION-48, HISTORY-31: a server that had no vote under its last leader doesn't compete with its data. */
   private get claimedHistory(): OwnHistory {
     const { sid, configuration } = this.options
     const gainsVote =
-      verifierOf(configuration.seen).isVoter(sid) && !verifierOf(configuration.active).isVoter(sid)
+      configuration.isNewVoter(sid) ||
+      (verifierOf(configuration.seen).isVoter(sid) && !verifierOf(configuration.active).isVoter(sid))
     const { zxid, origin } = this.history
     return gainsVote && zxid !== unknownZxid && origin === undefined ? noHistory : this.history
   }
@@ -258,13 +269,13 @@ class MemberElection implements ElectionService {
   membersChanged(): void {
     const { connections, election } = this
     const { sid, configuration, trace } = this.options
-    election.update(electionOptions(sid, configuration.active, configuration.seen))
+    election.update(electionOptions(sid, configuration))
     connections.updatePeers(peersOf(sid, configuration))
     this.followPort()
     const servers = serversOf(configuration)
     if (servers === this.servers) return
     this.servers = servers
-    trace?.reconfigured(configuration.active, configuration.seen)
+    trace?.reconfigured(configuration)
     this.tell({ type: 'RESTART', history: this.claimedHistory })
   }
 
@@ -280,7 +291,7 @@ class MemberElection implements ElectionService {
   private reconnectSilent(): void {
     if (!this.isLooking || this.now() - this.lookingSince < answerTimeout) return
     const { configuration, config } = this.options
-    const { voters } = bothQuorums(configuration.active, configuration.seen)
+    const { voters } = jointQuorums(configuration)
     this.connections.reconnectSilent(voters, this.now(), config.syncLimit * config.tickTime)
   }
 
@@ -305,8 +316,8 @@ class MemberElection implements ElectionService {
   }
 
   private searchText(): string {
-    const { active, seen, seenFile } = this.options.configuration
-    const { voters } = bothQuorums(active, seen)
+    const { configuration, config } = this.options
+    const { voters } = jointQuorums(configuration)
     const votes = [...this.lastNotifications]
       .filter(([from]) => voters.has(from))
       .map(([from, { state, leader, zxid }]) =>
@@ -314,9 +325,21 @@ class MemberElection implements ElectionService {
           ? `server ${from} is empty and doesn't vote (see its log)`
           : `server ${from} is ${state} and votes for ${leader}`,
       )
-    const heard = [...this.lastNotifications.values()]
-    const abstention = explainAbstention(this.history, heard, this.options.config)
-    return [...votes, ...this.listNeeds(seenFile), ...abstention].join('; ')
+    const refusals = [...this.lastNotifications]
+      .filter(([from, vote]) => from === vote.leader && !this.isBehind(vote))
+      .flatMap(([, notification]) => this.candidates?.explain(notification) ?? [])
+    return [
+      ...votes,
+      ...this.listNeeds(configuration.seenFile),
+      ...explainPreviousLists(configuration),
+      ...explainAbstention(this.history, config),
+      ...refusals,
+    ].join('; ')
+  }
+
+  /** A candidate that only lags behind will vote for this server, so it needs no explanation. */
+  private isBehind({ state, ...vote }: Notification): boolean {
+    return state === 'LOOKING' && !isGreater(vote, { ...this.history, leader: this.options.sid })
   }
 
   /** Any client may read this, so it names no file. */
@@ -327,13 +350,10 @@ class MemberElection implements ElectionService {
 
   /** The pending configuration, and the voters that are silent. */
   private listNeeds(file?: string): readonly string[] {
-    const {
-      sid,
-      configuration: { active, seen },
-    } = this.options
-    const listed = (list: EnsembleConfig) => [...verifierOf(list).voters].join(', ')
-    const pending = `a leader needs quorums of the voters ${listed(active)} and of the pending list ${listed(seen)}${file === undefined ? '' : ` in ${file}`}`
-    const silent = [...bothQuorums(active, seen).voters].filter(
+    const { sid, configuration } = this.options
+    const { active, seen } = configuration
+    const pending = `a leader needs quorums of the voters ${formatVoters(active)} and of the pending list ${formatVoters(seen)}${file === undefined ? '' : ` in ${file}`}`
+    const silent = [...jointQuorums(configuration).voters].filter(
       (voter) => voter !== sid && !this.lastNotifications.has(voter),
     )
     return [
@@ -371,8 +391,8 @@ function peersOf(sid: bigint, { active, seen }: Configuration): KnownPeers {
   return peers
 }
 
-function serversOf({ active, seen }: Configuration): string {
-  return [active, seen].map(serversText).join('\n')
+function serversOf({ active, seen, previous }: Configuration): string {
+  return [active, seen, ...previous].map(serversText).join('\n')
 }
 
 /** ELECTION-79: the milliseconds within which a connecting peer must identify itself. */

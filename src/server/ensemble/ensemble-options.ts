@@ -3,6 +3,7 @@ import type { Logger } from '../../base/platform/logger.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Outside } from '../outside.js'
+import type { OwnCandidacy } from './candidates.js'
 import type { Configuration } from './configuration.js'
 import type { OwnData } from './member-data.js'
 import type { MemberTrace } from './member-trace.js'
@@ -12,8 +13,9 @@ export interface ElectionService {
   /**
    * Looks for a leader; `decided` is called with its sid.
    * @param abstained called if an empty server learns that it may have lost its data (ELECTION-22)
+   * @param history absent where a test runs an election without a server's data
    */
-  look(data: OwnData, abstained?: () => void): void
+  look(data: OwnData, abstained?: () => void, history?: OwnCandidacy): void
   /** RECONFIGURATION-32: follows the leader that the last one has named, without votes; then `decided` is called. */
   named(leader: bigint): void
   /** A leader is established, or this server is up to date with one (ELECTION-58). */

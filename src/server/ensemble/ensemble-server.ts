@@ -23,6 +23,7 @@ import { LearnerService } from './learner-service.js'
 import { MemberBackup } from './member-backup.js'
 import { MemberClients } from './member-clients.js'
 import { MemberData } from './member-data.js'
+import { MemberHistory } from './member-history.js'
 import { type MemberContext, type MemberEvent, memberMachine } from './member-machine.js'
 import type { MemberStatus } from './member-status.js'
 import { currentMembership } from './membership.js'
@@ -39,6 +40,7 @@ export class EnsembleServer implements MemberContext {
   private readonly timers: ServerTimers
   private readonly configuration: FollowedConfiguration
   private readonly data: MemberData
+  private readonly history: MemberHistory
   private role: Role | undefined
   private at = life.initial
   private readonly loop = new EffectLoop<never>(() => {})
@@ -67,6 +69,7 @@ export class EnsembleServer implements MemberContext {
       onFailure: (error) => this.fail(error),
       onAppend: options.events?.appended,
     })
+    this.history = new MemberHistory(options.sid, this.data, options.configuration, outside.random)
     this.search = new LeaderSearch(outside, options, availability)
     this.clients = new MemberClients(outside, options, this.data, this.metrics, availability, () =>
       this.search.describePending(),
@@ -168,11 +171,7 @@ export class EnsembleServer implements MemberContext {
     try {
       const ids = await this.data.directory.open(Number(this.options.sid))
       this.data.load()
-      this.options.configuration.open({
-        logged: this.data.loggedConfiguration,
-        currentEpoch: this.epochs.current,
-        acceptedEpoch: this.epochs.accepted,
-      })
+      await this.history.open()
       await this.data.epochs.saveMissing()
       await this.data.saveFirstSnapshot()
       // ENSEMBLE-44: a server takes part in elections only after a successful start.
@@ -231,7 +230,7 @@ export class EnsembleServer implements MemberContext {
 
   look(): void {
     this.role = undefined
-    this.search.begin(this.data, () => this.step({ type: 'FOUND_EMPTY' }))
+    this.search.begin(this.data, this.history, () => this.step({ type: 'FOUND_EMPTY' }))
   }
 
   serveReads(): void {
@@ -329,6 +328,7 @@ export class EnsembleServer implements MemberContext {
       trace,
       members: this.members,
       data: this.data,
+      history: this.history,
       metrics: this.metrics.quorum,
       aheadOfLeader: this.search.aheadOfLeader,
       limits: this.data.directory.limits,
@@ -339,6 +339,7 @@ export class EnsembleServer implements MemberContext {
         this.data.assertOnDisk(makeZxid(epoch))
         configuration.assertStored()
         events?.established(epoch, this.role!.name, this.data.newest)
+        this.data.busy(this.history.established().catch((error: unknown) => this.fail(error)))
         this.search.established(epoch)
         this.memberBackup.established(this.isLeader())
       },
@@ -360,10 +361,9 @@ export class EnsembleServer implements MemberContext {
   private keepTime(): void {
     const { config, logger } = this.options
     const { clock } = this.outside
-    const { metrics } = this
     const reap = (now: number): void => this.core?.reap(now)
     const purge = (): void => this.data.directory.housekeeping.purge()
-    startMaintenance(this.timers, { clock, config, logger, metrics, reap, purge })
+    startMaintenance(this.timers, { clock, config, logger, metrics: this.metrics, reap, purge })
     this.timers.every(1000, () => this.configuration.tick())
     const stopwatch = new Stopwatch(config.tickTime)
     this.timers.every(Math.max(10, Math.min(config.tickTime / 8, 250)), () =>
@@ -375,6 +375,7 @@ export class EnsembleServer implements MemberContext {
     const { clock } = this.outside
     const heardUntil = clock.steady()
     this.clients.tick()
+    this.data.noteCommitted()
     this.data.directory.fsyncs.sample(passedMs)
     this.role?.tick(clock.elapsed(), passedMs)
     // The disk is too slow if it stalls a leader's writes, or if settling takes a whole `tickTime`.

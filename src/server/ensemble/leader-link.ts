@@ -180,8 +180,6 @@ export class LeaderLink {
       const message = readLeaderMessage(packet)
       if (message.type === 'DIFF' || message.type === 'TRUNC' || message.type === 'SNAP')
         this.logSynchronization(message)
-      if (message.type === 'LEADERINFO')
-        this.parts.aheadOfLeader.proposed(message.epoch, this.leader, this.parts.data)
       this.listener.received(message)
       if (!this.isOver) continue
       const zxid =

@@ -5,6 +5,7 @@ import type { Availability } from '../metrics/availability.js'
 import type { ElectionService, EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { EpochRefusals } from './ahead-of-leader.js'
 import type { MemberData } from './member-data.js'
+import type { MemberHistory } from './member-history.js'
 
 /** SERVICE-80: the shortest search, in milliseconds, before the server serves reads. */
 const shortestSearch = 2000
@@ -51,7 +52,7 @@ export class LeaderSearch {
    * BROADCAST-15: starts an election with the last zxid and the current epoch as the vote, unless a successor was named.
    * @param foundEmpty called before an empty server's data is marked as unknown (ELECTION-22)
    */
-  begin(member: MemberData, foundEmpty: () => void): void {
+  begin(member: MemberData, history: MemberHistory, foundEmpty: () => void): void {
     this.began = this.outside.clock.elapsed()
     this.availability.looks()
     const { nextLeader } = this
@@ -63,7 +64,7 @@ export class LeaderSearch {
       foundEmpty()
       member.markUnknown()
     }
-    this.election!.look(data, abstained)
+    this.election!.look(data, abstained, history)
   }
 
   /** Whether the search has lasted long enough to enter read-only mode. */

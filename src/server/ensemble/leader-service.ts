@@ -7,7 +7,7 @@ import type { LeaderEffect } from '../../core/broadcast/leader-effects.js'
 import type { Leaving } from '../../core/broadcast/leaving.js'
 import { formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import type { TouchedSession } from '../../core/wire/peer/quorum-message.js'
+import type { LeaderMessage, TouchedSession } from '../../core/wire/peer/quorum-message.js'
 import { ConfigError } from '../config/config-error.js'
 import type { ServerCore } from '../core.js'
 import type { Family } from '../metrics/family.js'
@@ -205,17 +205,16 @@ export class LeaderService implements Role {
 
   private do(effect: LeaderEffect): void {
     const { links, parts } = this
-    const { epochs } = parts.data
     if (parts.configuration.hasFailed && effect.type !== 'LEFT') return // RECONFIGURATION-22
     switch (effect.type) {
       case 'SEND':
-        return links.send(effect.to, effect.message)
+        return links.send(effect.to, this.withHistory(effect.message))
       case 'SEND_SNAPSHOT':
         return void links.sendSnapshot(effect.to, effect.upTo).catch((error: unknown) => parts.fail(error))
       case 'WRITE_ACCEPTED_EPOCH':
-        return this.durably(this.parts.data.acceptEpoch(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
+        return this.acceptEpoch(effect.epoch)
       case 'WRITE_CURRENT_EPOCH':
-        return this.durably(epochs.writeCurrent(effect.epoch), { type: 'CURRENT_EPOCH_WRITTEN' })
+        return this.writeCurrentEpoch(effect.epoch)
       case 'APPEND':
         return this.append(effect.transaction)
       case 'ACTIVATED':
@@ -238,6 +237,24 @@ export class LeaderService implements Role {
       case 'STEPPED':
         return parts.trace?.leaderStep(effect.event, effect.before, effect.after)
     }
+  }
+
+  private acceptEpoch(epoch: number): void {
+    const { data, history } = this.parts
+    const written = Promise.all([data.acceptEpoch(epoch), history.beginTerm(epoch)])
+    this.durably(written, { type: 'ACCEPTED_EPOCH_WRITTEN' })
+  }
+
+  private writeCurrentEpoch(epoch: number): void {
+    const { data, history, configuration } = this.parts
+    const list = configuration.ofLeader(makeZxid(epoch))
+    const written = Promise.all([history.synchronized(list), data.epochs.writeCurrent(epoch)])
+    this.durably(written, { type: 'CURRENT_EPOCH_WRITTEN' })
+  }
+
+  /** HISTORY-40 */
+  private withHistory(message: LeaderMessage): LeaderMessage {
+    return message.type === 'LEADERINFO' ? { ...message, history: this.parts.history.ofLeader } : message
   }
 
   private append(transaction: Transaction): void {
@@ -362,7 +379,7 @@ export class LeaderService implements Role {
   }
 
   /** Reports a write once it is durable. */
-  private durably(write: Promise<void>, report: LeaderEvent): void {
+  private durably(write: Promise<unknown>, report: LeaderEvent): void {
     const written = (): void => {
       try {
         this.tell(report)
@@ -379,5 +396,6 @@ export class LeaderService implements Role {
     this.links.slow.enforceLimits()
     this.replication?.window.wake()
     this.core?.flush()
+    this.parts.data.noteCommitted()
   }
 }

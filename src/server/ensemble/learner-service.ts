@@ -9,7 +9,7 @@ import type { Forwarded, LearnerEvent } from '../../core/broadcast/learner-event
 import type { LearnerEffect } from '../../core/broadcast/learner-effects.js'
 import type { LearnerLeaving } from '../../core/broadcast/leaving.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import type { LeaderMessage, TouchedSession } from '../../core/wire/peer/quorum-message.js'
+import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../core/wire/peer/quorum-message.js'
 import type { ServerCore } from '../core.js'
 import { type Family, gauge } from '../metrics/family.js'
 import { LearnerReplication } from '../replication/learner-replication.js'
@@ -35,6 +35,11 @@ export class LearnerService implements Role, LeaderListener {
   private retireReason: string | undefined
   /** The configuration of NEWLEADER, unless it is newer than the active one, and adopted. */
   private confirmedConfig: string | undefined
+  /** The configuration of NEWLEADER, which is the first that a learner receives. */
+  private leadersConfig: string | undefined
+  /** Resolves when the terms of LEADERINFO are durable. */
+  private offerStored: Promise<void> | undefined
+  private needsSnapshot = false
 
   constructor(
     private readonly parts: RoleParts,
@@ -121,9 +126,31 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   received(message: LeaderMessage): void {
+    const refusal = message.type === 'LEADERINFO' ? this.takeOffer(message) : undefined
+    if (refusal === undefined) this.loop.run(() => this.learner.received(message))
+    else this.giveUp(refusal)
+  }
+
+  /** Begins to store the leader's terms. @returns the reason for which this server refuses the leader */
+  private takeOffer({
+    epoch,
+    history: offered,
+  }: Extract<LeaderMessage, { type: 'LEADERINFO' }>): string | undefined {
+    const { aheadOfLeader, data, history, fail } = this.parts
     // BROADCAST-67: an empty server would take this for an epoch that it has accepted, and log without its first snapshot.
-    if (message.type === 'LEADERINFO' && message.epoch === 0) return this.giveUp('the leader offers epoch 0')
-    this.loop.run(() => this.learner.received(message))
+    if (epoch === 0) return 'the leader offers epoch 0'
+    // The machine refuses a second offer, and that of an earlier epoch.
+    if (this.offerStored !== undefined) return undefined
+    aheadOfLeader.proposed(epoch, this.leader, data)
+    if (epoch < data.epochs.accepted) return undefined
+    if (!history.accepts(offered)) {
+      aheadOfLeader.lacksCommitted(history.describeRefusal(this.leader, offered))
+      return 'the leader lacks a change that this server has committed'
+    }
+    this.needsSnapshot = history.needsSnapshot(offered)
+    this.offerStored = history.offer(epoch, offered)
+    data.busy(this.offerStored.catch(fail))
+    return undefined
   }
 
   private execute(effect: LearnerEffect): void {
@@ -134,16 +161,16 @@ export class LearnerService implements Role, LeaderListener {
       case 'SEND':
         if (effect.message.type === 'ACK') data.assertOnDisk(effect.message.zxid)
         configuration.assertStored()
-        return link.send(effect.message)
+        return link.send(this.withRequestForSnapshot(effect.message))
       case 'ANSWER_PING':
         parts.trace?.learnerSent({ type: 'PING', touched: [] })
         return this.report(pingOverdueTicks)
       case 'WRITE_ACCEPTED_EPOCH':
-        return this.durably(data.acceptEpoch(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
+        return this.durably(Promise.all([data.acceptEpoch(effect.epoch), this.offerStored]), {
+          type: 'ACCEPTED_EPOCH_WRITTEN',
+        })
       case 'WRITE_CURRENT_EPOCH':
-        if (this.confirmedConfig !== undefined) configuration.accept(this.confirmedConfig)
-        if (configuration.hasFailed) return
-        return this.durably(data.epochs.writeCurrent(effect.epoch), { type: 'CURRENT_EPOCH_WRITTEN' })
+        return this.writeCurrentEpoch(effect.epoch)
       case 'APPEND':
         return this.append(effect.transaction)
       case 'TRUNCATE':
@@ -175,9 +202,24 @@ export class LearnerService implements Role, LeaderListener {
     }
   }
 
+  /** HISTORY-23 */
+  private withRequestForSnapshot(message: LearnerMessage): LearnerMessage {
+    return message.type === 'ACKEPOCH' && this.needsSnapshot ? { ...message, needsSnapshot: true } : message
+  }
+
+  /** HISTORY-30: the leader's list is stored before NEWLEADER is acknowledged, too. */
+  private writeCurrentEpoch(epoch: number): void {
+    const { configuration, data, history } = this.parts
+    if (this.confirmedConfig !== undefined) configuration.accept(this.confirmedConfig)
+    if (configuration.hasFailed) return
+    const written = Promise.all([history.synchronized(this.leadersConfig), data.epochs.writeCurrent(epoch)])
+    this.durably(written, { type: 'CURRENT_EPOCH_WRITTEN' })
+  }
+
   /** RECONFIGURATION-41: a pending configuration is dropped only with the epoch, when its reconfig has left the disk. */
   private configured(text: string): void {
     const { configuration } = this.parts
+    this.leadersConfig ??= text
     if ((configuration.after(text) ?? configuration.active) === configuration.active)
       this.confirmedConfig = text
     else configuration.accept(text)
@@ -275,6 +317,7 @@ export class LearnerService implements Role, LeaderListener {
 
   flush(): void {
     this.core?.flush()
+    this.parts.data.noteCommitted()
     if (this.retireReason !== undefined && !this.link.isOver && this.core?.isIdle !== false)
       this.giveUp(this.retireReason)
   }

@@ -4,7 +4,7 @@
  */
 import { decodeText } from '../../base/text/decode-text.js'
 import { ConfigError } from '../config/config-error.js'
-import { readConfigText } from '../config/dynamic-config.js'
+import { readConfigText, readServersText } from '../config/dynamic-config.js'
 import { configText, type EnsembleConfig, serversText } from '../config/ensemble-config.js'
 import { type Member, memberText } from '../config/members.js'
 import type { ListHistory } from './starting-lists.js'
@@ -56,9 +56,7 @@ export function parseListFile(bytes: Buffer, file: string): ListFile {
   try {
     const list = readConfigText(text, 'the list')
     if (overrides === undefined) return { owner, list }
-    const earlier = comments('earlier').map((line) =>
-      readConfigText(line.replaceAll(/ (?=\w+\.\d+=)/g, '\n'), 'an earlier list'),
-    )
+    const earlier = comments('earlier').map((line) => readServersText(line, 'an earlier list'))
     return {
       owner,
       list,

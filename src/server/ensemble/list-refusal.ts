@@ -20,7 +20,7 @@ export const describeOverride = (overrideFile: string): string =>
   `run \`touch ${shellWord(overrideFile)}\`, and start again`
 
 export const overrideRisk =
-  'Risk: if the stored members can still form a quorum, there are two ensembles. And if the running servers have started empty, this server follows them and loses its data, so stop them first'
+  'Risk: if the stored members can still form a quorum, there are two ensembles. And if the running servers have started empty, stop them first, or they serve without this server’s data'
 
 export function refuseLists(lists: ContradictingLists): ConfigError {
   const { sid, listed, listedIn, found, foundIn, overrideFile } = lists

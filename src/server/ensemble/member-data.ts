@@ -51,6 +51,10 @@ export class MemberData {
   private entries: (() => readonly SessionEntry[]) | undefined
   private lastLogged: Zxid = 0n
   private durable: Zxid = 0n
+  /** The last zxid that a restart would find. */
+  private onDisk: Zxid = 0n
+  /** The last change that clients were served in this role. A follower's log may reach it only after the role has ended. */
+  private served: Zxid = 0n
   /** A summary of the tree that a leader's snapshot replaces. `installSnapshot` uses it to detect and save dropped writes. */
   private replaced: TreeMark | undefined
   private needsSnapshot = false
@@ -66,8 +70,9 @@ export class MemberData {
     this.directory = new DataDirectory({
       ...options,
       onLogged: (zxid) => {
-        this.durable = zxid
+        this.durable = this.onDisk = zxid
         this.role?.logged(zxid)
+        this.noteCommitted()
         // BROADCAST-58: a snapshot has committed data only, which the tree has while clients are served.
         if (this.entries !== undefined) this.directory.housekeeping.consider(this.directory.log)
       },
@@ -85,7 +90,7 @@ export class MemberData {
     this.use(data.tree, new Map(data.sessions))
     this.needsSnapshot = data.needsSnapshot
     this.isUndeclared = data.isUndeclared
-    this.lastLogged = data.tree.lastProcessedZxid
+    this.lastLogged = this.onDisk = data.tree.lastProcessedZxid
     this.epochs.load(this.lastLogged)
     // A founder of the ensemble saves a snapshot before it accepts an epoch, so an epoch without one is that of an older ensemble.
     if (this.isUndeclared && (!this.options.config.dbAutocreate || this.epochs.accepted > 0))
@@ -101,11 +106,18 @@ export class MemberData {
     )
   }
 
-  /** What this server votes with (BROADCAST-15, ELECTION-22, ELECTION-29). */
+  /** What this server votes with (BROADCAST-15, ELECTION-22). */
   get ownData(): OwnData {
     const data = { zxid: this.tree.lastProcessedZxid, epoch: this.epochs.current }
-    if (this.isUndeclared && !this.isUnknown) return { ...data, origin: 'empty' }
-    return data.epoch === 0 && data.zxid > 0n ? { ...data, origin: 'standalone' } : data
+    return this.isUndeclared && !this.isUnknown ? { ...data, origin: 'empty' } : data
+  }
+
+  /** HISTORY-12: while clients are served, the entire tree is committed. */
+  noteCommitted(): void {
+    const { history } = this.directory
+    if (this.entries !== undefined) this.served = this.tree.lastChangeZxid
+    history.advanceMark(this.served, this.onDisk)
+    history.saveMarkSoon(this.options.outside.clock)
   }
 
   /** Saves a snapshot before the first log, so that a restart knows that the log is complete. */
@@ -188,6 +200,7 @@ export class MemberData {
   /** While clients are served, snapshots read the sessions from `entries`, the core's session tracker. */
   serveSessions(entries: () => readonly SessionEntry[]): void {
     this.entries = entries
+    this.noteCommitted()
     // A restart from the leader's fuzzy snapshot would see the same differences.
     if (this.tree.digest?.endMixture() === true) this.directory.housekeeping.makeSnapshotDue()
     reportUnknownAcls(this.tree, this.options.logger)
@@ -195,6 +208,7 @@ export class MemberData {
 
   /** Clients are no longer served. */
   endSessions(): void {
+    this.noteCommitted()
     if (this.entries !== undefined) this.sessions = new Map(this.entries())
     this.entries = undefined
   }
@@ -286,7 +300,9 @@ export class MemberData {
     this.replaced = undefined
     this.hasGap = this.needsSnapshot = this.isUndeclared = false
     reportDropped(transactions, this.options.logger)
-    this.lastLogged = this.tree.lastProcessedZxid
+    this.lastLogged = this.onDisk = this.tree.lastProcessedZxid
+    // The role may end before it stores the epoch, and the earlier terms don't describe this data.
+    this.directory.history.adopt(this.onDisk)
     this.use(this.tree, this.sessions)
     this.directory.reopen()
   }
@@ -297,7 +313,7 @@ export class MemberData {
     installRestored(this.options.outside.disk, this.directory.folders, draft)
     this.committedLog.clear()
     this.entries = undefined
-    this.lastLogged = tree.lastProcessedZxid
+    this.lastLogged = this.onDisk = tree.lastProcessedZxid
     this.use(tree, new Map())
     this.directory.reopen()
   }
@@ -311,6 +327,7 @@ export class MemberData {
   async settle(after: DatabaseAfter): Promise<void> {
     await Promise.all(this.effects)
     await this.directory.log.close()
+    this.served = 0n
     const isBehind = this.tree.lastProcessedZxid !== this.lastLogged
     if (after === 'fromDisk' || (after === 'withLog' && isBehind)) this.load()
     else this.use(this.tree, this.sessions)

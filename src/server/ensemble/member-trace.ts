@@ -12,6 +12,7 @@ import { newConfiguration, type Transaction } from '../../core/tree/txn.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
 import type { EnsembleConfig } from '../config/ensemble-config.js'
+import type { CountedLists } from './configuration.js'
 import type {
   Claim,
   ElectionInput,
@@ -86,21 +87,21 @@ export class MemberTrace {
 
   // Election
 
-  /** An election begins with these members. `next`: those of a pending configuration. */
-  ensemble(active: EnsembleConfig, next = active, intervals?: RepetitionIntervals): void {
+  /** An election begins with these members. */
+  ensemble(lists: CountedLists, intervals?: RepetitionIntervals): void {
     this.trace({
       subsystem: 'election',
       input: {
         type: 'ENSEMBLE',
-        ...this.membersOf(active, next),
+        ...this.membersOf(lists),
         ...(intervals && { intervals }),
       },
     })
   }
 
-  /** Other members are active or pending (QUORUM-30). */
-  reconfigured(active: EnsembleConfig, next: EnsembleConfig): void {
-    this.trace({ subsystem: 'election', input: { type: 'RECONFIGURED', ...this.membersOf(active, next) } })
+  /** Other members are active or pending (QUORUM-30), or remembered (HISTORY-30). */
+  reconfigured(lists: CountedLists): void {
+    this.trace({ subsystem: 'election', input: { type: 'RECONFIGURED', ...this.membersOf(lists) } })
   }
 
   notified(to: bigint, { state, round, ...vote }: SentNotification): void {
@@ -217,9 +218,13 @@ export class MemberTrace {
     return { ...(progress.length > 0 && { progress }), ...(queued && { queued }) }
   }
 
-  private membersOf(active: EnsembleConfig, next: EnsembleConfig): EnsembleInput {
-    const pending = next === active ? {} : { next: listOf(next) }
-    return { member: Number(this.sid), ...listOf(active), ...pending }
+  private membersOf({ active, seen, previous }: CountedLists): EnsembleInput {
+    return {
+      member: Number(this.sid),
+      ...listOf(active),
+      ...(seen !== active && { next: listOf(seen) }),
+      ...(previous.length > 0 && { previous: previous.map(listOf) }),
+    }
   }
 
   private trace(step: SubsystemInput, turn: Pick<TraceEvent, 'before' | 'after' | 'vars'> = {}): void {
@@ -281,8 +286,13 @@ function electionInput(event: ElectionEvent, before: string): ElectionInput {
       }
     }
     case 'NOTIFICATION': {
-      const { from, state, vote, round } = event.heard
-      return { type: 'NOTIFICATION', from: Number(from), ...claimOf(state, vote, round) }
+      const { from, state, vote, round, candidate } = event.heard
+      return {
+        type: 'NOTIFICATION',
+        from: Number(from),
+        ...claimOf(state, vote, round),
+        ...(candidate && { candidate }),
+      }
     }
     case 'NAMED':
       return { type: 'NAMED', leader: Number(event.leader) }
@@ -369,7 +379,13 @@ function leaderInput(event: LeaderEvent): LeaderInput {
       return { type, learner, sid: Number(sid), acceptedEpoch, configVersion }
     }
     case 'ACKEPOCH':
-      return { type, learner, currentEpoch: message.currentEpoch, zxid: message.lastZxid }
+      return {
+        type,
+        learner,
+        currentEpoch: message.currentEpoch,
+        zxid: message.lastZxid,
+        ...(message.needsSnapshot && { needsSnapshot: true }),
+      }
     case 'ACK':
       return { type, learner, zxid: message.zxid }
     case 'REQUEST':

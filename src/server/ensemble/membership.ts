@@ -3,9 +3,9 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Quorums } from '../../core/broadcast/quorums.js'
 import { withSharedNames } from '../../core/election/known-addresses.js'
 import type { QuorumVerifier } from '../../core/quorum/quorum-verifier.js'
-import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
+import { configText, formatVoters, verifierOf } from '../config/ensemble-config.js'
 import { memberText } from '../config/members.js'
-import type { Configuration } from './configuration.js'
+import type { Configuration, CountedLists } from './configuration.js'
 import type { Membership } from './role.js'
 
 /** The server's own role and ports are fixed at this call. Quorums and peer addresses track later reconfigurations. */
@@ -40,16 +40,14 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
 }
 
 function describeOtherVoters(sid: bigint, { active, first }: Configuration): string | undefined {
-  const [counted, listed] = [active, first].map((list) => [...verifierOf(list).voters].join(', '))
+  const [counted, listed] = [active, first].map(formatVoters)
   const isUnlisted = !active.members.has(sid)
   if (counted === listed && !isUnlisted) return undefined
   return `${counted}; zoo.cfg had ${listed} at the start${isUnlisted ? '; this server has no vote' : ''}`
 }
 
-/** `seen` is the proposed configuration, or else `active`. `now` needs a quorum of `active`, and `both` a quorum of each. */
-interface EffectiveConfigs {
-  readonly active: EnsembleConfig
-  readonly seen: EnsembleConfig
+/** `now` ignores the proposed configuration, and `both` needs a quorum of it too. */
+interface EffectiveConfigs extends CountedLists {
   readonly now: Quorums
   readonly both: Quorums
 }
@@ -71,30 +69,40 @@ class CurrentQuorums implements Quorums {
     return (isEarlier ? now : both).isQuorum(sids)
   }
 
+  isNewVoter(sid: bigint): boolean {
+    return this.configuration.isNewVoter(sid)
+  }
+
   get active(): Quorums | undefined {
     const { now, both } = this.inForce()
     return now === both ? undefined : now
   }
 
   private inForce(): EffectiveConfigs {
-    const { active, seen } = this.configuration
-    if (this.kept?.active === active && this.kept.seen === seen) return this.kept
-    const now = verifierOf(active)
-    return (this.kept = { active, seen, now, both: active === seen ? now : bothQuorums(active, seen) })
+    const { active, seen, previous } = this.configuration
+    const { kept } = this
+    if (kept?.active === active && kept.seen === seen && kept.previous === previous) return kept
+    const both = jointQuorums({ active, seen, previous })
+    return (this.kept = { active, seen, previous, both, now: active === seen ? both : verifierOf(active) })
   }
 }
 
-/** BROADCAST-104, QUORUM-30: while a new configuration is proposed, quorums need both. */
-export function bothQuorums(
-  active: EnsembleConfig,
-  seen: EnsembleConfig,
-): Pick<QuorumVerifier, 'voters' | 'isVoter' | 'isQuorum' | 'weightOf'> {
+/**
+ * BROADCAST-104, QUORUM-30: while a new configuration is proposed, quorums need both. They also need each list of an earlier
+ * leader (HISTORY-31), but that gives no further server a vote.
+ */
+export function jointQuorums({
+  active,
+  seen,
+  previous,
+}: CountedLists): Pick<QuorumVerifier, 'voters' | 'isVoter' | 'isQuorum' | 'weightOf'> {
   const [now, next] = [verifierOf(active), verifierOf(seen)]
-  if (seen === active) return now
+  if (seen === active && previous.length === 0) return now
+  const all = [now, next, ...previous.map(verifierOf)]
   return {
     voters: new Set([...now.voters, ...next.voters].sort((one, other) => Number(one - other))),
     isVoter: (sid) => now.isVoter(sid) || next.isVoter(sid),
-    isQuorum: (sids) => now.isQuorum(sids) && next.isQuorum(sids),
+    isQuorum: (sids) => all.every((each) => each.isQuorum(sids)),
     // ELECTION-14: a server with weight in either configuration can be elected.
     weightOf: (sid) => now.weightOf(sid) || next.weightOf(sid),
   }

@@ -16,6 +16,7 @@ import type { EpochRefusals } from './ahead-of-leader.js'
 import type { Configuration } from './configuration.js'
 import type { LearnerView } from './learner-view.js'
 import type { MemberData } from './member-data.js'
+import type { MemberHistory } from './member-history.js'
 import type { MemberTrace } from './member-trace.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
 import type { Limits } from '../limits.js'
@@ -72,6 +73,7 @@ export interface RoleParts {
   /** Absent without a trace. */
   readonly trace: MemberTrace | undefined
   readonly data: MemberData
+  readonly history: MemberHistory
   readonly metrics: QuorumMetrics
   readonly aheadOfLeader: EpochRefusals
   readonly limits: Limits

@@ -79,6 +79,11 @@ export class EpochFiles {
     return Object.values(names).some((name) => found.includes(name))
   }
 
+  /** The epochs as the files have them, without any check. A missing file counts as 0. */
+  get found(): { readonly accepted: number; readonly current: number } {
+    return { accepted: this.read('accepted') ?? 0, current: this.read('current') ?? 0 }
+  }
+
   private read(which: keyof typeof names): number | undefined {
     const path = inFolder(this.folder, names[which])
     if (!this.disk.list(this.folder).includes(names[which])) return undefined

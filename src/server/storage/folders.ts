@@ -1,5 +1,6 @@
 /** The folders for snapshots and logs, which may be the same. */
 import { formatPath } from '../../base/text/format-path.js'
+import { shellWord } from '../../base/text/shell-word.js'
 import { type Disk, inFolder } from './disk.js'
 import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { parentOf, refuseVersionFolder } from './named-folder.js'
@@ -17,6 +18,14 @@ export function foldersOf(dataDir: string, dataLogDir: string | null): Folders {
     snapshots: inFolder(dataDir, versionFolder),
     logs: inFolder(dataLogDir ?? dataDir, versionFolder),
   }
+}
+
+/** The advice that empties a server and keeps its files. */
+export function describeMovingAway({ snapshots, logs }: Folders): string {
+  const moves = [...new Set([snapshots, logs])].map(
+    (each) => `mv ${shellWord(each)} ${shellWord(`${each}.away`)}`,
+  )
+  return `run \`${moves.join(' && ')}\``
 }
 
 /**

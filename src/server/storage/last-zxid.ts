@@ -1,15 +1,10 @@
 /** The last zxid of a data directory, whether or not a server could start on it. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { maxZxid } from '../../core/tree/zxid.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
 import { sorted } from './names.js'
-
-/**
- * `LogReader.next(zxid)` doesn't decode transactions up to `zxid`: it returns only their zxids, with the kind `earlier`. This
- * file needs nothing else, so it passes the largest zxid.
- */
-const maxZxid = (1n << 63n) - 1n
 
 /** The zxid of the newest snapshot or transaction; 0 if there is none. */
 export function lastZxidIn(disk: Disk, { snapshots, logs }: Folders): Zxid {
@@ -32,6 +27,7 @@ function lastRecord(log: LogReader): Zxid | undefined {
   let last: Zxid | undefined
   if (!log.header()) return undefined
   for (;;) {
+    // The reader doesn't decode transactions up to this zxid, and returns only their zxids, with the kind `earlier`.
     const found = log.next(maxZxid)
     if (found.kind === 'earlier') last = found.zxid
     if (found.kind === 'record' || found.kind === 'earlier') continue

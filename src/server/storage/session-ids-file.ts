@@ -8,7 +8,7 @@ import { adviceFor, reasonOf, StorageError } from './errors.js'
 import { removeDraft, replaceFile } from './replace-file.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
-const name = 'sessionIds'
+export const sessionIdsName = 'sessionIds'
 /** The minimum distance of two starts' base times, in milliseconds. Each millisecond leaves room for 65,536 ids. */
 const apart = 1000
 /** The number of ids after a start's first one that no later start uses. */
@@ -21,20 +21,20 @@ export async function startSessionIds(
   sid: number,
   now: number,
 ): Promise<SessionIds> {
-  removeDraft(disk, folder, name)
+  removeDraft(disk, folder, sessionIdsName)
   const from = Math.max(Math.floor(now), earlierStart(disk, folder) + apart)
   try {
-    await replaceFile(disk, folder, name, String(from))
+    await replaceFile(disk, folder, sessionIdsName, String(from))
   } catch (error) {
     const why = `can't write it (${reasonOf(error)})`
-    throw new StorageError(inFolder(folder, name), why, adviceFor(error))
+    throw new StorageError(inFolder(folder, sessionIdsName), why, adviceFor(error))
   }
   return new SessionIds(sid, from)
 }
 
 function earlierStart(disk: Disk, folder: string): number {
-  if (!disk.list(folder).includes(name)) return -apart
-  const file = inFolder(folder, name)
+  if (!disk.list(folder).includes(sessionIdsName)) return -apart
+  const file = inFolder(folder, sessionIdsName)
   const text = decodeText(disk.read(file))
   if (/^\s*\d{1,15}\s*$/.test(text)) return Number(text)
   const why = `expected milliseconds since 1970, found ${JSON.stringify(text.slice(0, 40))}`

@@ -1,5 +1,6 @@
 /** The inputs of a trace's `election`, `learner` and `leader` events. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Candidate } from '../../core/election/election-event.js'
 import type { RepetitionIntervals } from '../../core/election/election-times.js'
 import type { OwnHistory } from '../../core/election/vote.js'
 
@@ -12,7 +13,7 @@ export type ElectionInput =
   | Input<'ENSEMBLE', EnsembleInput & { intervals?: RepetitionIntervals }>
   | Input<'RECONFIGURED', EnsembleInput>
   | Input<'START' | 'LOOK', { history: Omit<TracedVote, 'leader'> & Pick<OwnHistory, 'origin'> }>
-  | Input<'NOTIFICATION', Claim & { from: number }>
+  | Input<'NOTIFICATION', Claim & { from: number; candidate?: Candidate }>
   | Input<'RESEND' | 'SETTLE'>
   | Input<'ESTABLISHED', { peerEpoch: number }>
   | Input<'NAMED', { leader: number }>
@@ -44,7 +45,7 @@ export type LeaderInput =
   | Input<'LEAD'>
   | Input<'PROPOSE', NewMembers>
   | LearnerInfo
-  | Input<'ACKEPOCH', { learner: number; currentEpoch: number; zxid: Zxid }>
+  | Input<'ACKEPOCH', { learner: number; currentEpoch: number; zxid: Zxid; needsSnapshot?: true }>
   | Input<'ACK', { learner: number; zxid: Zxid }>
   | Input<'REQUEST', { learner: number; request?: number }>
   | Input<'SNAPSHOT_SENT' | 'SYNC' | 'REVALIDATE' | 'PING' | 'CLOSED', { learner: number }>
@@ -84,6 +85,8 @@ export interface EnsembleInput extends MemberList {
   readonly member: number
   /** The members of a pending configuration. */
   readonly next?: MemberList
+  /** HISTORY-31: the lists of its last leaders, if any of them differs from its own. */
+  readonly previous?: readonly MemberList[]
 }
 
 export interface MemberList {

@@ -194,7 +194,7 @@ export class SimulatedMember {
               decided,
               deserted,
             )
-          trace.ensemble(configuration.active)
+          trace.ensemble(configuration)
           return steered
         },
       },

@@ -25,7 +25,9 @@ export class MessageElections {
 
   /** Creates the election service of one server. */
   service(sid: number, ensemble: EnsembleConfig, decided: (leader: bigint) => void): ElectionService {
-    const election = new Election(electionOptions(BigInt(sid), ensemble))
+    const election = new Election(
+      electionOptions(BigInt(sid), { active: ensemble, seen: ensemble, previous: [] }),
+    )
     const member: Member = { sid, election, decided, time: 0 }
     this.members.set(sid, member)
     const tell = (input: ElectionInput): void => this.tell(member, input)

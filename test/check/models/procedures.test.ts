@@ -1,8 +1,13 @@
 /** Operators' procedures: verdicts of small ones, and mistakes in their files. */
 // runner: computes, large
 import test from 'ava'
+import { historyInvariants } from '../../../spec/history/history-invariants.js'
+import { historyMachine } from '../../../spec/history/history-machine.js'
 import { members } from '../../../src/check/models/lists/members-model.js'
-import { withPromptSteps } from '../../../src/check/models/lists/procedure-network-space.js'
+import {
+  ProcedureNetworkSpace,
+  withPromptSteps,
+} from '../../../src/check/models/lists/procedure-network-space.js'
 import { procedureSpace } from '../../../src/check/models/lists/procedure-space.js'
 import { readProcedure } from '../../../src/check/models/lists/read-procedure.js'
 import { exploreSpace, requestOf } from '../../../src/check/io/explore-space.js'
@@ -54,6 +59,51 @@ test('RECONFIGURATION-51: a stopped server that is expected to come back must be
   t.is(await verdict(`${replaced}expect 2 to come back\nstop 2`), 'holds')
 })
 
+/** What the invariants of the history alone say of zoospec's servers, with some guards of their machine replaced. */
+async function historyVerdict(text: string, guards = {}, writes = 1) {
+  const network = members(
+    readProcedure(text, 'x'),
+    { zoospec: true, crashes: 0, writes },
+    historyMachine.provide({ guards }),
+  )
+  const invariants = { ...network.invariants, world: [], views: historyInvariants }
+  const space = new ProcedureNetworkSpace({ ...network, invariants, goal: undefined } as never, false)
+  const { verdict, violations } = await exploreSpace(space, { request: requestOf('x') })
+  return violations[0]?.violation.rule ?? verdict
+}
+
+const refounded = 'members 1 2 3\nstop 1 2 3\nwipe 2 3\nstart 2 3 with 1 2 3\nstart 1 with 1 2 3'
+
+for (const [title, text, without, rule] of [
+  [
+    'HISTORY-21: deleted logs',
+    'members 1\nstop 1\ndelete the logs of 1\nstart 1 with 1',
+    { reachesMark: () => true },
+    'HISTORY-80',
+  ],
+  ['HISTORY-22: a restored member', shipped('restore-one-member'), { lacksMark: () => false }, 'HISTORY-80'],
+  ['HISTORY-22: a survivor beside a new ensemble', refounded, { lacksMark: () => false }, 'HISTORY-80'],
+] as const)
+  test(`${title} can take a served write away only without that rule`, async (t) => {
+    t.is(await historyVerdict(text), 'holds')
+    t.is(await historyVerdict(text, without), rule)
+  })
+
+test('HISTORY-23: a survivor with an uncommitted write has another tree than its leader only without that rule', async (t) => {
+  const twoWrites = (guards = {}) => historyVerdict(refounded, guards, 2)
+  t.is(await twoWrites(), 'holds')
+  t.is(await twoWrites({ hasDiverged: () => false }), 'HISTORY-81')
+})
+
+test("HISTORY-31, HISTORY-32, HISTORY-33: zoospec's servers wait for a quorum of their last leader's list", async (t) => {
+  const verdict = async (text: string) => (await verdictOf(text, { zoospec: true }))[0]
+  t.is(await verdict(shipped('more-weight-at-once')), 'holds')
+  t.is(await verdict(shipped('one-to-three')), 'holds')
+  t.is(await verdict('members 1 2\nstop 2\nwipe 2\nstart 2 with 1 2'), 'holds')
+  t.is(await verdict('members 1 2\nstop 2\nrestart 1 with 1'), 'RECONFIGURATION-85')
+  t.is(await verdict(shipped('two-to-one')), 'holds')
+})
+
 test('the fast space and the plain model have the same states', async (t) => {
   const text = shipped('one-to-three')
   const plain = withPromptSteps(members(readProcedure(text, 'x')) as never)
@@ -73,7 +123,7 @@ test('mistakes in a procedure are reported with their line, and what to write in
   refused(`${first}members 1`, '2: the line "members" comes once, before all steps')
   refused(
     `${first}\nrestrat 1 with 1 2`,
-    '3: there is no step "restrat", only members, start, restart, stop, wipe, wait, expect; did you mean restart?',
+    '3: there is no step "restrat", only members, start, restart, stop, wipe, delete, restore, override, wait, expect; did you mean restart?',
   )
   refused(`${first}restart 1`, '2: expected a line like "restart 1 with 1 2 3 4", found "restart 1"')
   refused(`${first}restart 1 with 2 3`, '2: server 1 is not in the list that it gets: 2 3')
@@ -97,11 +147,11 @@ test('mistakes in a procedure are reported with their line, and what to write in
   refused(`${first}expect 3`, '2: expected a line like "expect 3 to come back", found "expect 3"')
   refused(
     `${first}crash 1`,
-    '2: there is no step "crash", only members, start, restart, stop, wipe, wait, expect; crashes can happen at any time: add --bounds crashes=1',
+    '2: there is no step "crash", only members, start, restart, stop, wipe, delete, restore, override, wait, expect; crashes can happen at any time: add --bounds crashes=1',
   )
   refused(
     `${first}wait until 1 is well`,
-    '2: you can wait until servers serve, follow, have a leader, have the same zxid, not "is well"',
+    '2: you can wait until servers serve, follow, have a leader, have the same zxid, have a write, not "is well"',
   )
   t.throws(() => procedureSpace('my.txt', shipped('one-to-three'), { crahses: 1 }), {
     message: 'my.txt: a procedure has no bound crahses; did you mean crashes?',

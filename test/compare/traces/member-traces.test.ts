@@ -21,7 +21,7 @@ async function ruleOf(tell: (trace: MemberTrace, tracer: Tracer) => void): Promi
 const own = { leader: 2n, zxid: 5n, peerEpoch: 0n }
 
 function look(trace: MemberTrace, sent: readonly bigint[] = [1n, 3n]): void {
-  trace.ensemble(threeServers)
+  trace.ensemble({ active: threeServers, seen: threeServers, previous: [] })
   for (const to of sent) trace.notified(to, notificationOf('LOOKING', own, 1n))
   const event = { type: 'LOOK', history: { zxid: 5n, peerEpoch: 0n } } as const
   trace.electionStep({ event, before: 'stopped', after: 'looking.collecting', vote: own, round: 1n })

@@ -1,12 +1,19 @@
 /** What can happen to a server in an election, and generators that aim at quorums, ties and deadlines. */
 import * as fc from 'fast-check'
-import type { Ensemble, Heard, OwnHistory, ServerState, Vote } from '../../../spec/election/election-types.js'
+import type {
+  Candidate,
+  Ensemble,
+  On,
+  OwnHistory,
+  ServerState,
+  Vote,
+} from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'
 
 export type Command =
   | { readonly type: 'LOOK'; readonly history: OwnHistory }
-  | ({ readonly type: 'NOTIFICATION' } & Heard)
+  | On<'NOTIFICATION'>
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
   | { readonly type: 'NAMED'; readonly leader: number }
   | { readonly type: 'CRASH' }
@@ -35,12 +42,13 @@ const ensembles: readonly Ensemble[] = [
   { quorums: [weighted([1, 2, 3].map((sid) => ({ sid, weight: sid - 1 })))], observers: [4] },
   { quorums: [majority([1, 2, 3])], observers: [] },
   { quorums: [majority([2, 3, 5]), majority([1, 2, 4])], observers: [] },
+  { ...five, previous: [majority([1, 2, 3])] },
 ]
 
 export const fresh: OwnHistory = { zxid: 0, peerEpoch: 0 }
 export const look = (history = fresh): Command => ({ type: 'LOOK', history })
 export const tick = (ms: number): Command => ({ type: 'TICK', ms })
-export const hear = (from: number, state: ServerState, vote: Vote, round: number): Command => ({
+export const hear = (from: number, state: ServerState, vote: Vote, round: number): On<'NOTIFICATION'> => ({
   type: 'NOTIFICATION',
   from,
   state,
@@ -52,18 +60,22 @@ const anySid = fc.integer({ min: 1, max: 5 })
 const anyEnsemble = fc.constantFrom(...ensembles)
 const anyHistory = fc.record({ zxid: fc.constantFrom(-1, 0, 1, 2), peerEpoch: fc.nat(1) })
 /** The data of a server that has not been in an ensemble yet. */
-const newcomer = fc.constantFrom<OwnHistory>(
-  { ...fresh, origin: 'empty' },
-  { zxid: 1, peerEpoch: 0, origin: 'standalone' },
-)
+const newcomer = fc.constant<OwnHistory>({ ...fresh, origin: 'empty' })
+const anyCandidate = fc.constantFrom<Candidate>('lacksCommitted', 'isInEveryQuorum')
 const anyVote = fc.record({ leader: anySid, zxid: fc.constantFrom(-1, 0, 1), peerEpoch: fc.nat(1) })
 const anyState = fc.constantFrom<ServerState>('looking', 'looking', 'following', 'leading', 'observing')
 const anyRound = fc.integer({ min: 1, max: 3 })
 const established = fc.nat(2).map((peerEpoch): Command => ({ type: 'ESTABLISHED', peerEpoch }))
 const unreachable = anySid.map((sid): Command => ({ type: 'UNREACHABLE', sid }))
 
+const anyNotification = fc.tuple(anySid, anyState, anyVote, anyRound).map((parts) => hear(...parts))
+
 const anyCommand = fc.oneof(
-  { arbitrary: fc.tuple(anySid, anyState, anyVote, anyRound).map((parts) => hear(...parts)), weight: 12 },
+  { arbitrary: anyNotification, weight: 10 },
+  {
+    arbitrary: fc.tuple(anyNotification, anyCandidate).map(([heard, candidate]) => ({ ...heard, candidate })),
+    weight: 3,
+  },
   { arbitrary: fc.oneof(anyHistory, newcomer).map((history) => look(history)), weight: 3 },
   { arbitrary: fc.constant(tick(120_000)), weight: 2 },
   { arbitrary: established, weight: 1 },

@@ -75,16 +75,18 @@ export class RealServer {
 
 function buildOptions(server: Server): ElectionOptions {
   const { sid, isVoter, ensemble, voters } = server
+  const all = [...ensemble.quorums, ...(ensemble.previous ?? [])]
+  const toJoin = [ensemble.quorums.slice(0, 1), ...(ensemble.previous ? [ensemble.previous] : [])]
   return {
     sid: BigInt(sid),
     isObserver: !isVoter,
     isJoining: isJoining(server),
     voters: new Set(voters.map(BigInt)),
     hasObservers: ensemble.observers.length > 0,
-    isQuorum: (sids) => isQuorumOfAll(ensemble.quorums, [...sids].map(Number)),
-    // The option may be absent where no configuration is pending.
-    ...((ensemble.quorums.length > 1 || sid % 2 === 0) && {
-      isActiveQuorum: (sids) => isQuorumOfAll([ensemble.quorums[0]!], [...sids].map(Number)),
+    isQuorum: (sids) => isQuorumOfAll(all, [...sids].map(Number)),
+    // The option may be absent where only one list counts.
+    ...((all.length > 1 || sid % 2 === 0) && {
+      isQuorumToJoin: (sids) => toJoin.some((lists) => isQuorumOfAll(lists, [...sids].map(Number))),
     }),
     isActive: (of) => votersOf(ensemble.quorums[0]!).includes(Number(of)),
     canLead: (leader) => ensemble.quorums.some((system) => weightOf(system, Number(leader)) > 0),
@@ -99,7 +101,12 @@ function toInput(command: Exclude<Command, { readonly type: 'CRASH' }>): Electio
       return { type: 'LOOK', history: { ...origin, zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) } }
     }
     case 'NOTIFICATION':
-      return { type: 'HEARD', from: BigInt(command.from), notification: { ...toWire(command), version: 2 } }
+      return {
+        type: 'HEARD',
+        from: BigInt(command.from),
+        notification: { ...toWire(command), version: 2 },
+        candidate: command.candidate,
+      }
     case 'UNREACHABLE':
       return { type: 'UNREACHABLE', sid: BigInt(command.sid) }
     case 'ESTABLISHED':

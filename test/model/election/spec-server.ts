@@ -10,8 +10,8 @@ import {
 } from '../../../spec/election/election-timers.js'
 import type { ElectionEvent, Ensemble, Heard, Send, Vote } from '../../../spec/election/election-types.js'
 import { type ElectionState, type StepElection, stopped } from '../../../spec/election/step-election.js'
+import { isEnough } from '../../../spec/election/tally.js'
 import { serverOf } from '../../../spec/election/vote.js'
-import { isQuorumOfAll } from '../../../spec/quorum/quorum.js'
 import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import type { Command, Program } from './commands.js'
 
@@ -142,7 +142,8 @@ export class SpecServer {
   private loseElector(sid: number): void {
     if (this.at.value !== 'leading' || !this.electors.includes(sid)) return
     this.electors = this.electors.filter((elector) => elector !== sid)
-    if (isQuorumOfAll(this.at.context.server.ensemble.quorums, this.electors)) return
+    const electors = this.electors.map((elector) => ({ sid: elector, isLooking: true }))
+    if (isEnough(this.at.context, electors)) return
     this.reached.desertions++
     this.trace.push({ type: 'DESERTED' })
   }

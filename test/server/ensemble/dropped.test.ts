@@ -12,6 +12,7 @@ import { defaultConfig } from '../../../src/server/config/config.js'
 import { MemberData } from '../../../src/server/ensemble/member-data.js'
 import { readSnapshot, snapshotChunks } from '../../../src/server/storage/snapshot/read-snapshot.js'
 import { writeSnapshotStream } from '../../../src/server/storage/snapshot/snapshot-stream.js'
+import { unnamedHistory } from '../../../src/core/history/history.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
 import { fill, filesOf } from '../../support/data-directory.js'
@@ -42,6 +43,7 @@ async function grown(t: ExecutionContext) {
 }
 
 async function send(data: MemberData, tree: DataTree): Promise<void> {
+  await data.directory.history.offer({ epoch: 1, terms: unnamedHistory.terms })
   const intake = data.beginSnapshot(tree.lastProcessedZxid)
   intake.push(Buffer.concat([...writeSnapshotStream(tree, [])]))
   data.takeSnapshot(intake)

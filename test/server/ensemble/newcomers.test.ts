@@ -19,13 +19,13 @@ async function threeMembers(t: ExecutionContext) {
   return { members, serve, warns }
 }
 
-test('ELECTION-29: a standalone server refuses the leader of two empty ones, and the advice of its log keeps its data', async (t) => {
+test('HISTORY-22, HISTORY-24: a standalone server refuses the leader of two empty ones, and the advice of its log keeps its data', async (t) => {
   const { members, serve, warns } = await threeMembers(t)
   await fill(members.dataDir(1), [['kept']])
   for (const sid of [2, 3]) await members.start(sid)
   await serve(2, 3)
   await members.start(1)
-  await warns(/writes of a standalone server up to zxid 0x2.*stop the others, move their version-2/)
+  await warns(/lacks the change 0x2, .*of another history.*move their version-2/)
   t.is(members.server(1).core, undefined)
   for (const sid of [2, 3]) await members.stop(sid)
   for (const sid of [2, 3])

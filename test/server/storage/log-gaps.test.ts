@@ -4,7 +4,16 @@ import { basename } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { logHeader } from '../../../src/server/storage/log/log-format.js'
 import { follows } from '../../../src/core/tree/zxid.js'
-import { create, filesOf, fill, pathsOf, refused, start, threeLogs } from '../../support/data-directory.js'
+import {
+  create,
+  filesOf,
+  fill,
+  pathsOf,
+  refused,
+  removeMark,
+  start,
+  threeLogs,
+} from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { logOf, recordStarts } from '../../support/log-files.js'
 
@@ -77,6 +86,7 @@ test('SERVICE-70: the end of the last log after a crash is no gap', async (t) =>
   for (const damage of ['empty', 'half a header', 'only a header', 'all zeros', 'a header and zeros']) {
     const { dataDir, logs } = await namedLogs(t)
     damages[damage]!(logs[2]!)
+    removeMark(dataDir)
     const server = await start(dataDir)
     t.deepEqual(pathsOf(server), ['/a', '/b', '/c', '/d'], damage)
     await create(server, ['g'])

@@ -5,7 +5,7 @@ import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { recordAt } from '../../../src/server/storage/log/log-format.js'
 import { nextRecord } from '../../../src/server/storage/log/log-reader.js'
-import { create, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { create, filesOf, pathsOf, refused, removeMark, start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { recordStarts } from '../../support/log-files.js'
 
@@ -36,6 +36,7 @@ test('a torn tail of any length is truncated, and all records before it survive'
   const server = await start(dataDir)
   await create(server, ['a', 'b', 'c'])
   await server.stop()
+  removeMark(dataDir)
   const [log] = filesOf('log', dataDir)
   const whole = readFileSync(log!)
   const starts = recordStarts(whole)

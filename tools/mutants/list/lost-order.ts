@@ -62,8 +62,8 @@ export const lostOrderMutants: readonly Mutant[] = [
   {
     id: 'leader-writes-its-epoch-as-accepted',
     file: 'src/server/ensemble/leader-service.ts',
-    find: 'epochs.writeCurrent(effect.epoch)',
-    replace: 'epochs.writeAccepted(effect.epoch)',
+    find: 'data.epochs.writeCurrent(epoch)',
+    replace: 'data.epochs.writeAccepted(epoch)',
     rules: ['BROADCAST-30'],
     tests,
   },

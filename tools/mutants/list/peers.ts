@@ -96,8 +96,8 @@ export const peerMutants: readonly PeerMutant[] = [
   {
     id: 'new-quorum-commits-members',
     file: membership,
-    find: 'now.isQuorum(sids) && next.isQuorum(sids)',
-    replace: 'next.isQuorum(sids)',
+    find: 'const all = [now, next, ',
+    replace: 'const all = [next, ',
     rules: ['RECONFIGURATION-21'],
     only: 'quorums of both',
   },

@@ -137,7 +137,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'zookeeper-4712',
     file: 'src/server/ensemble/member-data.ts',
-    find: "await this.directory.log.close();\n        const isBehind = this.tree.lastProcessedZxid !== this.lastLogged;\n        if (after === 'fromDisk' || (after === 'withLog' && isBehind))\n            this.load();\n        else",
+    find: "await this.directory.log.close();\n        this.served = 0n;\n        const isBehind = this.tree.lastProcessedZxid !== this.lastLogged;\n        if (after === 'fromDisk' || (after === 'withLog' && isBehind))\n            this.load();\n        else",
     replace: '',
     rules: ['BROADCAST-63'],
   },

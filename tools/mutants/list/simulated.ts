@@ -116,8 +116,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'vote-without-its-history',
     file: 'src/server/ensemble/leader-search.ts',
-    find: 'this.election.look(data, abstained);',
-    replace: 'this.election.look({ ...data, zxid: 0n }, abstained);',
+    find: 'this.election.look(data, abstained, history);',
+    replace: 'this.election.look({ ...data, zxid: 0n }, abstained, history);',
     rules: ['BROADCAST-15'],
   },
   {

@@ -83,10 +83,21 @@ export const betweenServers: readonly Reason[] = [
     because: 'it only saves time: the machines send the notification again by ELECTION-35',
   },
   {
-    rules: ['ELECTION-59'],
+    rules: ['ELECTION-29', 'ELECTION-59'],
     forms: ['machine', 'code'],
     because: 'it is obsolete',
   },
+  {
+    rules: ['HISTORY-13', 'HISTORY-14'],
+    forms: ['machine'],
+    because: 'in the machines, all servers name their terms, and no list of terms grows long',
+  },
+  {
+    rules: ['HISTORY-24', 'HISTORY-41'],
+    forms: ['machine'],
+    because: 'it concerns messages for operators or the bytes of files, and the machines have neither',
+  },
+  { rules: ['HISTORY-80', 'HISTORY-81'], forms: ['code'], because: followsFromOthers },
   {
     rules: ['ANSWERS-15'],
     forms: ['machine'],

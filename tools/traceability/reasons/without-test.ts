@@ -6,7 +6,7 @@ const rows: readonly (readonly [because: string, family: string, numbers: string
   ["it describes Apache 3.8, and zoospec's server follows 3.9", 'WATCHER', '90 91 92'],
   ['it allows faults, and requires nothing of a server', 'ENSEMBLE', '30 31 32 33'],
   ['test/simulate/restoring.test.ts restores entire ensembles', 'RESTORATION', '20 21'],
-  ['it is obsolete', 'ELECTION', '59'],
+  ['it is obsolete', 'ELECTION', '29 59'],
   ['it binds changes of these rules, which handle every notification in every state', 'ELECTION', '88'],
   ['test/server/every-key.test.ts shows the effect of each of its settings', 'WIRE', '82 83'],
   ['test/server/every-member-key.test.ts shows the effect of its setting', 'TLS', '65'],

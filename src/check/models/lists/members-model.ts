@@ -3,6 +3,7 @@ import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { mayLead } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
+import { type HistoryMachine, historyMachine } from '../../../../spec/history/history-machine.js'
 import type { OwnView } from '../../../../spec/reconfiguration/own-elections.js'
 import { operatedNetwork } from '../../../../spec/reconfiguration/operated-network.js'
 import type {
@@ -22,6 +23,10 @@ import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js
 export const membersBounds = {
   writes: { default: 1, about: 'writes of clients' },
   crashes: { default: 1, about: 'crashes; a crashed server may restart', fault: true },
+  zoospec: {
+    default: false,
+    about: "the servers are zoospec's, which remember their history; otherwise they behave as Apache's",
+  },
   messages: { default: false, about: 'explore message by message: the same verdicts with many more states' },
 } satisfies BoundOptions
 
@@ -36,9 +41,10 @@ type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, WorldW
 export function members(
   procedure: Procedure,
   given: Partial<BoundValues<typeof membersBounds>> = {},
+  history: HistoryMachine = historyMachine,
 ): MembersNetwork {
-  const { writes, crashes, messages } = withDefaults(membersBounds, given)
-  const network = operatedNetwork(machinesOf(), procedure)
+  const { writes, crashes, zoospec, messages } = withDefaults(membersBounds, given)
+  const network = operatedNetwork(machinesOf(), procedure, zoospec ? history : undefined)
   const all = network.initial()
   const first = procedure.members
   const running = all.locals.slice(0, allOf(first).length)
@@ -67,7 +73,7 @@ export function members(
     network.tell(
       process,
       before,
-      event.type === 'START_WITH' || event.type === 'WIPE' ? { type: 'START' } : event,
+      event.type === 'START_WITH' || event.type === 'OPERATE' ? { type: 'START' } : event,
       step,
     )
 

@@ -16,6 +16,9 @@ const forms = {
   restart: 'restart 1 with 1 2 3 4',
   stop: 'stop 3',
   wipe: 'wipe 3',
+  delete: 'delete the logs of 3',
+  restore: 'restore 3',
+  override: 'override 3',
   wait: 'wait until 4 follows',
   expect: 'expect 3 to come back',
 } as const
@@ -41,6 +44,8 @@ const sights: Readonly<Record<string, Sight>> = {
   'have a leader': 'have a leader',
   'has a leader': 'have a leader',
   'have the same zxid': 'have the same zxid',
+  'have a write': 'have a write',
+  'has a write': 'have a write',
 }
 
 /** Throws an {@link InputError} that names the line. @param file its name, for messages */
@@ -97,12 +102,13 @@ class ProcedureReader {
         return this.expect(sidsIn(list), line, refuse)
       }
       case 'stop':
-      case 'wipe': {
-        const servers = sidsIn(rest)
-        this.requireRunning(servers, verb === 'stop', refuse)
-        for (const sid of servers) this.running.delete(sid)
-        this.steps.push({ do: verb, servers, text: line })
-        return
+      case 'wipe':
+      case 'restore':
+      case 'override':
+        return this.leaveStopped({ do: verb, servers: sidsIn(rest), text: line }, refuse)
+      case 'delete': {
+        const [, list = ''] = /^the logs of ([\d ,]+)$/.exec(rest) ?? malformed()
+        return this.leaveStopped({ do: 'delete logs', servers: sidsIn(list), text: line }, refuse)
       }
       case 'start':
       case 'restart': {
@@ -123,6 +129,13 @@ class ProcedureReader {
       refuse(`number the initial members from 1: expected 1 2 3, found ${all.join(' ')}`)
     this.members = members
     for (const sid of all) this.run(sid)
+  }
+
+  /** Adds a step after which its servers don't run. */
+  private leaveStopped(step: OperatorStep, refuse: MistakeThrower): void {
+    this.requireRunning(step.servers, step.do === 'stop', refuse)
+    for (const sid of step.servers) this.running.delete(sid)
+    this.steps.push(step)
   }
 
   private expect(servers: readonly Sid[], text: string, refuse: MistakeThrower): void {

@@ -2,6 +2,7 @@
 import { epochOf, makeZxid } from '../../tree/zxid.js'
 import { JuteReader, MarshallingError } from '../jute-reader.js'
 import { readTransaction, writeTransaction } from '../transactions.js'
+import { historyBytes, readHistory } from './history-bytes.js'
 import type { LeaderMessage } from './quorum-message.js'
 import { packetBytes, PacketType, type QuorumPacket } from './quorum-packet.js'
 
@@ -12,9 +13,10 @@ const noZxid = -1n
 export function leaderPacket(message: LeaderMessage): Buffer {
   switch (message.type) {
     case 'LEADERINFO':
-      return packetBytes(PacketType.LEADERINFO, makeZxid(message.epoch), (data) =>
-        data.int(message.protocolVersion),
-      )
+      return packetBytes(PacketType.LEADERINFO, makeZxid(message.epoch), (data) => {
+        data.int(message.protocolVersion)
+        data.raw(historyBytes(message.history))
+      })
     case 'DIFF':
     case 'TRUNC':
     case 'SNAP':
@@ -54,8 +56,11 @@ export function leaderPacket(message: LeaderMessage): Buffer {
 /** Decodes a leader's packet. @throws MarshallingError for an invalid one: the connection must be closed */
 export function readLeaderMessage({ type, zxid, data }: QuorumPacket): LeaderMessage {
   switch (type) {
-    case PacketType.LEADERINFO:
-      return { type: 'LEADERINFO', epoch: epochOf(zxid), protocolVersion: reader(data, 'LEADERINFO').int() }
+    case PacketType.LEADERINFO: {
+      const record = reader(data, 'LEADERINFO')
+      const protocolVersion = record.int()
+      return { type: 'LEADERINFO', epoch: epochOf(zxid), protocolVersion, ...readHistory(record.copyRest()) }
+    }
     case PacketType.DIFF:
       return { type: 'DIFF', zxid }
     case PacketType.TRUNC:

@@ -10,6 +10,8 @@ import type { JuteWriter } from '../jute-writer.js'
 
 /** RESTORATION-12: additional bytes, which Apache's servers ignore. */
 const dropsLogMark = Buffer.from('zoospec1')
+/** HISTORY-40: follows the data of ACKEPOCH. */
+const needsSnapshotMark = Buffer.from('snapshot')
 /** For packets without a zxid. */
 const noZxid = -1n
 
@@ -25,7 +27,10 @@ export function learnerPacket(message: LearnerMessage): Buffer {
         if (message.dropsLog === true) data.raw(dropsLogMark)
       })
     case 'ACKEPOCH':
-      return packetBytes(PacketType.ACKEPOCH, message.lastZxid, (data) => data.int(message.currentEpoch))
+      return packetBytes(PacketType.ACKEPOCH, message.lastZxid, (data) => {
+        data.int(message.currentEpoch)
+        if (message.needsSnapshot === true) data.raw(needsSnapshotMark)
+      })
     case 'ACK':
       return packetBytes(PacketType.ACK, message.zxid)
     case 'REQUEST':
@@ -69,8 +74,11 @@ export function readLearnerMessage(packet: QuorumPacket): LearnerMessage {
     case PacketType.FOLLOWERINFO:
     case PacketType.OBSERVERINFO:
       return readInfo(type === PacketType.FOLLOWERINFO ? 'FOLLOWERINFO' : 'OBSERVERINFO', packet)
-    case PacketType.ACKEPOCH:
-      return { type: 'ACKEPOCH', currentEpoch: reader(data, 'ACKEPOCH').int(), lastZxid: zxid }
+    case PacketType.ACKEPOCH: {
+      const record = reader(data, 'ACKEPOCH')
+      const ack = { type: 'ACKEPOCH', currentEpoch: record.int(), lastZxid: zxid } as const
+      return equalBytes(record.copyRest(), needsSnapshotMark) ? { ...ack, needsSnapshot: true } : ack
+    }
     case PacketType.ACK:
       return { type: 'ACK', zxid }
     case PacketType.REQUEST:

@@ -1,5 +1,6 @@
 /** The notification of fast leader election: the sender's vote and state (ELECTION-73, ELECTION-74). */
 import { MarshallingError } from '../jute-reader.js'
+import { type AnnouncedHistory, historyBytes, readHistory } from './history-bytes.js'
 
 /** A server's states, each at the place that is its number on the wire. */
 export const peerStates = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'] as const
@@ -22,6 +23,8 @@ export interface Notification {
   readonly version: number
   /** The servers of the ensemble, as the text of the sender's configuration; null in a form that has none. */
   readonly config: string | null
+  /** HISTORY-40: the history of the server that it votes for. */
+  readonly history?: AnnouncedHistory | undefined
 }
 
 // The sizes of the oldest versions, and the offsets of later fields.
@@ -43,7 +46,7 @@ export function notificationBytes(notification: Omit<Notification, 'version'>): 
   bytes.writeInt32BE(2, versionAt)
   bytes.writeInt32BE(config.length, configLengthAt)
   bytes.set(config, configAt)
-  return bytes
+  return Buffer.concat([bytes, historyBytes(notification.history)])
 }
 
 /**
@@ -62,10 +65,10 @@ export function readNotification(bytes: Buffer): Notification {
   const peerEpoch = bytes.readBigInt64BE(28)
   if (bytes.length === withoutVersion) return { ...vote, peerEpoch, version: 0, config: null }
   const version = bytes.readInt32BE(versionAt)
-  return { ...vote, peerEpoch, version, config: version > 1 ? readConfig(bytes) : null }
+  return { ...vote, peerEpoch, version, ...(version > 1 ? readRest(bytes) : { config: null }) }
 }
 
-function readConfig(bytes: Buffer): string {
+function readRest(bytes: Buffer): Pick<Notification, 'config' | 'history'> {
   if (bytes.length < configAt) throw tooShort(bytes, `at least ${configAt} bytes`)
   const length = bytes.readInt32BE(configLengthAt)
   const max = bytes.length - configAt
@@ -75,7 +78,8 @@ function readConfig(bytes: Buffer): string {
       `a length of the configuration from 0 to ${max}`,
       String(length),
     )
-  return bytes.toString('utf8', configAt, configAt + length)
+  const end = configAt + length
+  return { config: bytes.toString('utf8', configAt, end), ...readHistory(bytes.subarray(end)) }
 }
 
 function tooShort(bytes: Buffer, expected: string): MarshallingError {

@@ -1,6 +1,7 @@
 /** The messages between a leader and its learners as values. */
 import type { Id, SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
+import type { AnnouncedHistory } from './history-bytes.js'
 
 /** The first message of a learner. */
 export interface LearnerInfo {
@@ -24,7 +25,13 @@ export interface TouchedSession {
 export type LearnerMessage =
   | ({ readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' } & LearnerInfo)
   /** `currentEpoch` is -1 where the learner had accepted the epoch before (BROADCAST-25). */
-  | { readonly type: 'ACKEPOCH'; readonly currentEpoch: number; readonly lastZxid: Zxid }
+  | {
+      readonly type: 'ACKEPOCH'
+      readonly currentEpoch: number
+      readonly lastZxid: Zxid
+      /** HISTORY-23: the leader may use the last zxid for another transaction. */
+      readonly needsSnapshot?: true
+    }
   | { readonly type: 'ACK'; readonly zxid: Zxid }
   /** A client's write, or a session to be opened or closed. */
   | {
@@ -45,7 +52,13 @@ export type LearnerMessage =
 
 /** Messages from a leader to a learner. */
 export type LeaderMessage =
-  | { readonly type: 'LEADERINFO'; readonly epoch: number; readonly protocolVersion: number }
+  | {
+      readonly type: 'LEADERINFO'
+      readonly epoch: number
+      readonly protocolVersion: number
+      /** HISTORY-40: absent if the leader names no terms. */
+      readonly history?: AnnouncedHistory | undefined
+    }
   | { readonly type: 'DIFF'; readonly zxid: Zxid }
   | { readonly type: 'TRUNC'; readonly zxid: Zxid }
   /** The snapshot's stream follows, and is no packet. */

@@ -1,6 +1,6 @@
 /**
  * RECONFIGURATION-52f, RECONFIGURATION-56: keeps a standalone server from writing to the data of an ensemble's member. It would reuse the ensemble's
- * zxids for other writes, and no later synchronization would notice the difference.
+ * zxids for other writes, so it could never return with its data (HISTORY-22).
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'

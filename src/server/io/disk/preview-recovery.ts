@@ -4,8 +4,9 @@ import { silent } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
 import { DryRunDisk } from '../../storage/dry-run-disk.js'
 import { type Folders, makeFolders } from '../../storage/folders.js'
-import { requireLogs } from '../../storage/log-folder.js'
+import { requireLogFolder } from '../../storage/log-folder.js'
 import { recover, type RecoveryResult } from '../../storage/recovery.js'
+import { StoredHistory } from '../../storage/stored-history.js'
 import { treeOptions } from '../../tree-options.js'
 import { FileDisk } from './file-disk.js'
 import { nodeCompression as compression } from './node-compression.js'
@@ -13,10 +14,11 @@ import { nodeCompression as compression } from './node-compression.js'
 /** Throws a StorageError if a start would. */
 export function previewRecovery(folders: Folders, config: ServerConfig): RecoveryResult {
   const disk = new DryRunDisk(new FileDisk())
-  requireLogs(disk, folders)
+  requireLogFolder(disk, folders)
   if (config.dataDirAutocreate && !existsSync(folders.logs)) disk.makeFolder(folders.logs)
   makeFolders(disk, folders, false)
-  return recover({
+  const history = new StoredHistory(disk, folders)
+  const result = recover({
     disk,
     compression,
     folders,
@@ -25,4 +27,6 @@ export function previewRecovery(folders: Folders, config: ServerConfig): Recover
     // Its warnings would report repairs that didn't happen.
     logger: silent,
   })
+  history.open(result.tree, result.isFresh)
+  return result
 }
