@@ -12,6 +12,7 @@ import { settingMutants } from './settings.js'
 import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
+import { historyMutants } from './history.js'
 import { operatorMutants } from './operator.js'
 import { ownerMutants } from './owners.js'
 import { combinationMutants } from './combinations.js'
@@ -60,6 +61,7 @@ export const mutants: readonly Mutant[] = [
   ...settingMutants,
   ...memberMutants,
   ...operatorMutants,
+  ...historyMutants,
   ...overloadMutants,
   ...livenessMutants,
   ...flowMutants,
