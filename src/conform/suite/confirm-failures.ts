@@ -33,7 +33,7 @@ export interface Confirmation {
   readonly confirmed: readonly string[]
 }
 
-const recurrences = 5
+export const recurrences = 5
 
 /** A run in which a failed probe holds back a case says nothing about that case, so there may be more than five. */
 const maxRuns = 20

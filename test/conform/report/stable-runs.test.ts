@@ -63,6 +63,21 @@ test('--repeat records a failure that comes and goes', async (t) => {
   t.is((await conform(t, failingOnce('/two', 6), ...cases, ...file)).code, 1)
 })
 
+test('once --update has found a race, it runs the cases five more times', async (t) => {
+  const args = [...ownCases(t, 'a: create /one', 'a: create /two'), ...newBaseline(t)]
+  let replies = 0
+  // These are the first run of the first case, and the last run of the second.
+  const alter: Faults['alter'] = (frame, op) =>
+    void (
+      op === 'create' &&
+      /\/(one|two)$/.test(frame.toString()) &&
+      [1, 14].includes(++replies) &&
+      frame.writeInt32BE(ErrorCode.NoNode, 12)
+    )
+  await conform(t, { alter }, ...args, '--update', '--repeat', '2')
+  t.regex(readFileSync(args.at(-1)!, 'utf8'), /case 0 = flaky\n.*case 1 = flaky\n/)
+})
+
 test('a late notification has one code however late it is', async (t) => {
   const cases = ownCases(t, 'a: create /x\na: getData /x watch\nb: delete /x\nb: exists /x')
   const { json } = await conform(t, { late: { notification: 500 } }, ...cases, '--json')

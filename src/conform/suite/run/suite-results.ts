@@ -1,6 +1,6 @@
 /** Collects the results of `run-suite.ts`, and merges those of its phases and repeats. */
 import { UnusableTarget } from '../../io/unusable-target.js'
-import type { Case } from '../case.js'
+import { type Case, hasRace } from '../case.js'
 import type { Confirmation, Observation } from '../confirm-failures.js'
 import { type Measurements, mergeBehaviours } from '../target/behaviours.js'
 import { isProbe } from '../target/failed-probe.js'
@@ -109,6 +109,13 @@ export class SuiteResults {
 
   get isTargetLost(): boolean {
     return this.lost !== undefined
+  }
+
+  /** Whether repeats for `--update` have shown a race outside the cases that were written to provoke one. It may hit any case. */
+  isRecordingRace({ criteria, repeat = 1 }: SuiteOptions): boolean {
+    if (criteria?.isUpdating !== true || repeat === 1) return false
+    const results = [...this.repeats.keys()].flatMap((phase) => this.of(phase).results)
+    return results.some((each) => each.isIntermittent === true && !hasRace(each.case))
   }
 
   begin(phase: Phase, options: SuiteOptions): RepeatResults {
