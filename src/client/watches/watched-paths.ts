@@ -87,7 +87,7 @@ export class WatchedPaths {
     this.readers.set(path, [...(this.readers.get(path) ?? []), listener])
   }
 
-  /** Beside a lasting watch, a one-time watch is needless, and on a server of 3.8 it would replace that (WATCHER-90). */
+  /** Beside a lasting watch, a one-time watch is needless, and on a server of 3.8 it would replace that (CLIENT-40). */
   needsOneTime(path: string): boolean {
     return this.readers.has(path) && !this.table.has(path)
   }
