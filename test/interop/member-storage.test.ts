@@ -10,7 +10,7 @@ import { EpochFiles } from '../../src/server/storage/epoch-files.js'
 import { foldersOf } from '../../src/server/storage/folders.js'
 import { readLogFrom } from '../../src/server/storage/log/read-log-from.js'
 import { truncateLog } from '../../src/server/storage/log/truncate-log.js'
-import { filesOf, fill, start, threeLogs } from '../support/data-directory.js'
+import { removeMark, filesOf, fill, start, threeLogs } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { logOf } from '../support/log-files.js'
 import { zxidAt } from '../support/stored-history.js'
@@ -57,6 +57,7 @@ if (!isApacheInstalled) {
     t.timeout(240_000)
     const dataDir = await filled(t)
     await writeEpochs(dataDir, 3, 2)
+    removeMark(dataDir)
     // A zxid of the last log, the end of an epoch, two that no log has, one in the middle.
     for (const [zxid, paths] of [
       [zxidAt(2, 1), ['/a', '/b', '/c', '/d', '/e', '/f']],

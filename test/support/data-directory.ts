@@ -68,7 +68,7 @@ export function filesOf(kind: FileKind, dataDir: string): string[] {
   return sorted(kind, readdirSync(version)).map(({ name }) => join(version, name))
 }
 
-/** A crash can only damage transactions that aren't committed yet, so a test that damages others removes the mark too. */
+/** Crashes and leaders take away only transactions that aren't committed, so a test that removes others removes the mark too. */
 export const removeMark = (dataDir: string): void => rmSync(join(dataDir, 'version-2', 'committed'))
 
 /** The paths of clients' znodes. */
