@@ -18,7 +18,7 @@ const pages = [
   {
     page: 'docs/conform',
     commands: ['conform', 'conform peer', 'proxy', 'check'],
-    others: ['--port', '--config'],
+    others: ['--port', '--config', '--dir', '--tick', '--id', '--peers'],
   },
   { page: 'docs/testing-a-client', commands: ['conform client'], others: [] },
 ]

@@ -32,7 +32,7 @@ test('each public name of the spec is exported by its module', (t) => {
 
 test('the guides and examples import only public names of the spec', (t) => {
   const imported = readdirSync('docs', { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(md|ts|js)$/.test(name) && name !== 'upgrading.md')
+    .filter((name) => /\.(md|ts|js)$/.test(name))
     .flatMap((name) => [...read(join('docs', name)).matchAll(/\{([^{}]*)\} from 'zoospec\/spec\/([^']*)'/g)])
     .flatMap(([, list, module]) => namesIn(list!).map((name) => `${module!} ${name}`))
   t.true(imported.length > 100)

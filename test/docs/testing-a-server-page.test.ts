@@ -69,3 +69,15 @@ onPosix(test)('the workflow takes a baseline of the base, and tests the change a
 test('the workflow waives no bug that 3.9.6 has fixed', (t) => {
   t.notRegex(readFileSync(/--waive (\S+)/.exec(workflow)![1]!, 'utf8'), /ZOOKEEPER-(2332|4394|4643|4646)|^include/m)
 })
+
+onPosix(test)('the wrapper of docs/conform.md passes the settings of {config} to a server', (t) => {
+  const place = temporaryFolder(t)
+  const [, wrapper] = /```sh\n(#!\/bin\/sh\n.*?)```/s.exec(readFileSync('docs/conform.md', 'utf8'))!
+  const members = ['server.1=127.0.0.1:3001:3002', 'server.2=127.0.0.1:3003:3004']
+  writeFileSync(join(place, 'zoo.cfg'), [`dataDir=${place}`, 'clientPort=2181', 'tickTime=200', ...members].join('\n'))
+  writeFileSync(join(place, 'myid'), '2\n')
+  writeFileSync(join(place, 'my-raft-server'), '#!/bin/sh\necho "$@"\n', { mode: 0o755 })
+  const env = { ...process.env, PATH: `${place}:${process.env['PATH']}` }
+  const { stdout } = spawnSync('sh', ['-c', wrapper!, 'my-server', join(place, 'zoo.cfg')], { env, encoding: 'utf8' })
+  t.is(stdout, `--dir ${place} --port 2181 --tick 200 --id 2 --peers 1=127.0.0.1:3001:3002,2=127.0.0.1:3003:3004\n`)
+})

@@ -121,7 +121,7 @@ run(
   },
 )
 
-// docs/upgrading.md has this step.
+// The changelog of 0.3.0 has this step.
 run(
   'a new backup saves the data after Apache’s restore of a later epoch, with moved logs (SERVICE-73)',
   async (t) => {

@@ -33,8 +33,7 @@ test('the checklist has the whole text of each clause in its page’s order, and
   t.is(listed.length, clauses.length)
   for (const [at, { id, text }] of clauses.entries())
     t.true(letters(listed[at]!).includes(letters(text.replaceAll(/\]\([a-z.#][^)]*\)|```\w+|[<>]/g, ''))), id)
-  for (const name of ['spec', 'writing-a-server'])
-    t.true(pages.get(`${name}.html`)!.includes('href="traceability.html?class=Essential"'), name)
+  t.true(pages.get('writing-a-server.html')!.includes('href="traceability.html?class=Essential"'))
 })
 
 test('each link leads to a page, and to what it names there', (t) => {

@@ -40,7 +40,7 @@ syncLimit=5
 
 | key | meaning |
 | --- | --- |
-| \`server.N\` | Member N: host, quorum port, election port, optionally \`:observer\`, and the client port. A server finds its own N in the file \`myid\` in \`dataDir\`. If only one voter is listed, it runs standalone, and uses the client port and address of its line unless \`clientPort\` and \`clientPortAddress\` are set. |
+| \`server.N\` | Member N: host, quorum port, election port, optionally \`:observer\`, and the client port. A server finds its own N in the file \`myid\` in \`dataDir\`. If this is the only such line, the server runs standalone unless \`standaloneEnabled\` is false, and uses the client port and address of its line unless \`clientPort\` and \`clientPortAddress\` are set. |
 | \`group.N=SID:SID:…\`, \`weight.SID=N\` | Quorums by weight. Without them the majority of participants decides. |
 | \`dynamicConfigFile\` | Another file that contains the lines \`server.N\`, \`group.N\` and \`weight.SID\`. |
 

@@ -270,7 +270,7 @@ test('a file that is no baseline of the suite is refused', (t) => {
   refused(file('\npeer case a = fails'), /line 2: expected fail\|flaky.* found "fails"/)
   refused(file('peer edition = 11\npeer edition = 12'), /second line for "peer edition"/)
   refused(file('peer edition = 999'), /upgrade zoospec/)
-  refused(file('peer edition = 8'), /line 1: no release has written the edition 8; expected 11 to/)
+  refused(file('peer edition = 8'), /line 1: no release has written the revision 8; expected 11 to/)
   for (const line of [
     'case x = fail',
     'behaviour x = true',

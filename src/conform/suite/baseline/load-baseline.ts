@@ -86,7 +86,7 @@ function translate(entry: Entry): readonly Entry[] {
 
 function findError(entry: Entry, cases: SuiteCases): string | undefined {
   if (entry.kind === 'edition' && Number(entry.value) < firstListedEdition)
-    return `no release has written the edition ${entry.value}; expected ${firstListedEdition} to ${currentEdition}. It counts the suite's cases, and is not the spec's edition`
+    return `no release has written the revision ${entry.value}; expected ${firstListedEdition} to ${currentEdition}. The key edition has the suite's revision, and not the spec's edition`
   return translate(entry)
     .map((each) => findUnknownName(each, cases.exists))
     .find(Boolean)
@@ -95,7 +95,7 @@ function findError(entry: Entry, cases: SuiteCases): string | undefined {
 function listAddedSince(edition: number, suite: Suite): readonly string[] {
   if (edition > currentEdition)
     throw new UnusableBaseline(
-      `is of edition ${edition}, and this suite of ${currentEdition}; upgrade zoospec`,
+      `is of revision ${edition}, and this suite of ${currentEdition}; upgrade zoospec`,
     )
   return addedCases
     .slice(edition + 1 - firstListedEdition)
