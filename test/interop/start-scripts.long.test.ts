@@ -10,9 +10,11 @@ import { serverSettings } from '../../src/cli/serve/server-settings.js'
 import { ConfigError } from '../../src/server/config/config-error.js'
 import type { Environment } from '../../src/server/config/environment/container-variables.js'
 import { temporaryFolder } from '../support/folders.js'
-import { seed } from '../support/runs.js'
+import { isNight, seed } from '../support/runs.js'
 import { ifInstalled } from '../support/skips.js'
 
+/** Each script starts several shells. */
+const numRuns = isNight ? 300 : 60
 const installed = '/usr/share/zookeeper/bin/zkServer.sh'
 
 /** Debian's package replaces Apache's `zkEnv.sh` by its own settings, so this takes the steps of that script which concern us. */
@@ -114,7 +116,7 @@ ifInstalled(
   t.teardown(() => void (process.argv = argv))
 
   const counts = { read: 0, loaded: 0, refused: 0 }
-  for (const { given, ...scripts } of await fc.sample(setUp, { seed, numRuns: 300 })) {
+  for (const { given, ...scripts } of await fc.sample(setUp, { seed, numRuns })) {
     for (const [name, text] of Object.entries(scripts)) write(`conf/${name}`, text)
     const env = { ...given, PATH: process.env['PATH'], JAVA_HOME: top, TOP: top, ZOOCFGDIR: `${top}/conf` }
     const direct = readSettings(env)
@@ -132,5 +134,5 @@ ifInstalled(
     t.deepEqual(ours, { file, ...ofTest(properties) }, JSON.stringify({ given, ...scripts }))
   }
   t.log(counts)
-  t.true(counts.read > 50 && counts.loaded > 30, JSON.stringify(counts))
+  t.true(counts.read > numRuns / 10 && counts.loaded > numRuns / 20, JSON.stringify(counts))
 })
