@@ -51,12 +51,21 @@ for (const [declare, id] of [
   ...rotate(test.serial, others, 4),
 ])
   declare(`${id} passes against its own baseline five times`, async (t) => {
-    const { run } = await startMutant(t, id)
+    const { port, run } = await startMutant(t, id)
     const first = await run([...ofTree, ...races], 10)
     t.is(report(first, [], inServer).code, 1)
     const args = baseline(t, first, inServer)
+    const recorded = baselineOf({ baseline: [args[1]!], update: false }, { server: races }, () => quick)
+    const criteria = { ...inServer, waivers: new Map(), baseline: recorded }
     for (let times = 0; times < 5; times++) {
-      const { code, text } = report(await run(races), args, inServer)
+      const options = { replyTimeout: 60_000, destructive: true, criteria }
+      const { results, unconfirmed } = await runSuite({ host: '127.0.0.1', port }, races, options)
+      const { code, text } = report(
+        results,
+        args,
+        { ...inServer, unconfirmed },
+        ofTree.map(({ name }) => name),
+      )
       t.is(code, 0, text)
     }
   })
@@ -84,7 +93,7 @@ test.serial('random programs continue after a failure that the baseline knows', 
     {
       ...inServer,
       ended: () => {},
-      baseline: baselineOf({ baseline: [file!], update: false }, { server: parsed.cases }, readCases),
+      baseline: baselineOf({ baseline: [file!], update: false }, { server: parsed.cases }, () => quick),
     },
   )
   t.regex(results.at(-1)!.case.name, /random program/)
