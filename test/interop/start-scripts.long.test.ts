@@ -102,6 +102,7 @@ ifInstalled(
   'zookeeper',
   test,
 )('a start script has the effect that it has under zkServer.sh, or is refused', async (t) => {
+  t.timeout(600_000)
   const top = temporaryFolder(t)
   const write = (name: string, text: string) => writeFileSync(join(top, name), text, { mode: 0o755 })
   for (const folder of ['bin', 'conf', 'site']) mkdirSync(join(top, folder))

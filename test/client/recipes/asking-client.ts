@@ -112,8 +112,8 @@ export class AskingClient {
     if (children !== undefined)
       return {
         children: [
-          ...children.map((path) => this.pathOf(path).slice(path.lastIndexOf('/') + 1)),
           ...foreignChildren,
+          ...children.map((path) => this.pathOf(path).slice(path.lastIndexOf('/') + 1)),
         ],
       }
     if (znode === undefined) return { stat: { czxid: BigInt(number) } }
