@@ -14,6 +14,14 @@ const silent = new Proxy({} as Logger, { get: () => () => false })
 /** Strings are mostly messages, which the spec leaves open. An emptied name of a state or event fails at the first step. */
 const excludedMutations = ['StringLiteral']
 
+/** A transition's `meta` names its rule for diagrams, and changes no behaviour. */
+const metaIgnorer = {
+  shouldIgnore(path: object): string | undefined {
+    const { node } = path as { readonly node: { readonly type: string; readonly key?: { name?: string } } }
+    return node.type === 'ObjectProperty' && node.key?.name === 'meta' ? 'no behaviour' : undefined
+  },
+}
+
 /** @returns all mutants of a core folder, in the order of files and lines */
 export async function generateMutants(folder: string): Promise<readonly Mutant[]> {
   const files = readdirSync(join(root, 'src', pathOfCore(folder)), { recursive: true, encoding: 'utf8' })
@@ -33,7 +41,7 @@ async function mutateFile(file: string): Promise<readonly Mutant[]> {
     plugins: null,
     legacyDecorators: false,
     excludedMutations,
-    ignorers: [],
+    ignorers: [metaIgnorer],
   })
   return mutants
     .filter(({ status }) => status !== 'Ignored')

@@ -36,9 +36,11 @@ const usersOf: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-/** The sets of quick tests that validate a folder's generated mutants, apart from its model test. */
-export const quickTestsOf = (folder: string): readonly (readonly string[])[] =>
-  [`${pathOfCore(folder)}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
+/** The sets of quick tests that validate a subsystem's generated mutants, apart from its model test. */
+export function quickTestsOf(subsystem: string): readonly (readonly string[])[] {
+  const folder = subsystem === 'hosted' ? 'broadcast' : subsystem
+  return [`${pathOfCore(folder)}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
     `dist/test/${files}.test.js`,
     '!dist/test/**/*.{long,night}.test.js',
   ])
+}

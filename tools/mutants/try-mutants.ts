@@ -22,7 +22,8 @@ const usage = `usage: npm run mutants -- [options]
   --subsystem NAME  only mutants of this subsystem, such as watcher
   --only TEXT       only mutants whose id or rule contains TEXT; may be repeated
   --jobs N          how many at once (default: half the processors)
-  --seconds N       a build that takes longer counts as hung (default 120)
+  --seconds N       a mutant that takes longer counts as hung (default 120). A generated one
+                    also does after four times the duration of its tests on the unchanged build
   --json            print the table as JSON
 SEED sets the seed of the tests and of the sample (default 1).`
 
@@ -82,6 +83,15 @@ function testsFor(mutant: Mutant): readonly (readonly string[])[] {
   return mutant.tests === undefined ? [scenarios, ...own, comparison] : [mutant.tests]
 }
 
+/** The seconds that each program has taken on the unchanged build. */
+const usualSeconds = new Map<string, number>()
+
+/** A listed mutant can have tests that run only with it, so the unchanged build says nothing about their duration. */
+function secondsFor(program: string, mutant: Mutant | undefined): number {
+  if (mutant === undefined) return seconds * 3
+  return generated === undefined ? seconds : Math.min(seconds, 4 * usualSeconds.get(program)!)
+}
+
 /** Runs the sets in turn, until one doesn't pass. */
 async function validate(
   { folder }: Workspace,
@@ -91,10 +101,13 @@ async function validate(
   const programs = values.conform
     ? [conformanceOf(folder, root)]
     : sets.map((files) => testsIn(folder, files))
-  const limit = mutant === undefined ? seconds * 3 : seconds
   let total = { outcome: 'passed' as const, tests: 0, seconds: 0 }
   for (const program of programs) {
+    // The first word is a path, which differs between workspaces.
+    const name = program.slice(1).join()
+    const limit = secondsFor(name, mutant)
     const verdict = await runSuite(folder, { program, seconds: limit, seed, mutant: mutant?.id })
+    if (mutant === undefined) usualSeconds.set(name, verdict.seconds)
     const sum = Math.round((total.seconds + verdict.seconds) * 10) / 10
     if (verdict.outcome !== 'passed') return { ...verdict, seconds: sum }
     total = { ...total, tests: total.tests + verdict.tests, seconds: sum }
