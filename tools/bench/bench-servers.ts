@@ -73,7 +73,6 @@ const { values, positionals } = parseArgs({
     jobs: { type: 'string' },
     only: { type: 'string', multiple: true },
     'zoospec-only': { type: 'boolean', default: false },
-    remember: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
@@ -92,7 +91,6 @@ async function main(): Promise<void> {
     return
   }
   const say = (line: string) => process.stderr.write(`${line}\n`)
-  if (values.remember) say('--remember is obsolete: save the output of --json to compare runs')
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
   if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
