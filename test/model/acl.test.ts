@@ -24,11 +24,15 @@ import { permissionMatrix, programs, proofSequences } from './acl/programs.js'
 import {
   addresses,
   askedAcl,
+  distinguishedName,
+  ipv6Block,
+  longAcl,
   oddId,
   permissionBits,
   type Setup,
   setups,
   storedAcl,
+  strangers,
   usersIn,
   withTls,
 } from './acl/samples.js'
@@ -165,13 +169,60 @@ test.serial('ACL-23, ACL-24: random lists and ids get the spec’s decision', as
     const decisions = new Decisions(setup)
     const users = fc.subarray([...usersIn(setup)], { maxLength: 2 })
     await fc.assert(
-      fc.property(fc.constantFrom(...addresses), users, question, (address, proved, event) =>
-        decisions.compare([addressOf(address), ...proved], event),
-      ),
+      fc.property(fc.constantFrom(...addresses), users, question, (address, proved, event) => {
+        decisions.compare([addressOf(address), ...proved], event)
+      }),
       { numRuns: runs(2500) },
     )
   }
   t.pass()
+})
+
+test.serial('ACL-23, ACL-24: several clients ask about several lists, of any length', async (t) => {
+  const reached = new Set<string>()
+  for (const setup of setups) {
+    const decisions = new Decisions(setup)
+    const client = fc
+      .tuple(fc.constantFrom(...addresses), strangers, fc.subarray([...usersIn(setup)], { maxLength: 2 }))
+      .map(([address, others, users]) => [addressOf(address), ...others, ...users])
+    const pairOf = <Item>(item: fc.Arbitrary<Item>) => fc.tuple(item, item)
+    // The server remembers its last answer for a list, so the questions return to the same lists and clients.
+    const questions = fc.array(fc.tuple(fc.nat(1), fc.nat(1), fc.constantFrom(17, ...permissionBits)))
+    await fc.assert(
+      fc.property(pairOf(client), pairOf(longAcl), questions, (clients, lists, asked) => {
+        for (const [who, which, perms] of asked) {
+          const [identities, acl] = [clients[who]!, lists[which]!]
+          const answer = decisions.compare(identities, { type: 'JUDGE', acl, perms })
+          reached.add([identities.length > 40, acl.length > 40, answer].join())
+        }
+      }),
+      { numRuns: runs(500) },
+    )
+  }
+  t.is(reached.size, 2 * 2 * 2)
+})
+
+test.serial('ACL-43, ACL-47: IPv6 blocks and distinguished names are read as by the spec', async (t) => {
+  const decisions = new Decisions(withTls)
+  const reached = new Set<string>()
+  await fc.assert(
+    fc.property(fc.constantFrom(...addresses), fc.oneof(ipv6Block, distinguishedName), (address, id) => {
+      for (const event of [{ type: 'GIVE' }, { type: 'JUDGE', perms: 1 }] as const) {
+        const answer = decisions.compare([addressOf(address)], { ...event, acl: [{ perms: 1, id }] })
+        reached.add(`${id.scheme} ${answer}`)
+      }
+    }),
+    { numRuns: runs(15_000) },
+  )
+  t.deepEqual([...reached].sort(), [
+    'ip given',
+    'ip invalid',
+    'ip permitted',
+    'ip refused',
+    'x509 given',
+    'x509 invalid',
+    'x509 refused',
+  ])
 })
 
 test.serial('ACL-44, ACL-60, ACL-61: random programs get the spec’s replies and notifications', async (t) => {

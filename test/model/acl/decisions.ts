@@ -56,8 +56,11 @@ export class Decisions {
     for (const { steps } of paths) this.compare(identities, steps.at(-1)!.event)
   }
 
-  /** @param identities the address first, as on a connection */
-  compare(identities: readonly Id[], event: AclEvent): void {
+  /**
+   * @param identities the address first, as on a connection
+   * @returns the answer of both
+   */
+  compare(identities: readonly Id[], event: AclEvent): string {
     const { settings } = this.setup
     const [asked] = initialTransition(aclMachine, { settings, identities })
     const [{ value: answer }] = transition(aclMachine, asked, event)
@@ -66,6 +69,7 @@ export class Decisions {
     const question = { settings, identities, event }
     assert.deepEqual({ question, result: this.askServer(identities, event) }, { question, result: expected })
     for (const taken of aclMachine.getTransitionData(asked, event)) this.coverage?.add(taken)
+    return answer
   }
 
   private effectOnSpec(identities: readonly Id[], event: AclEvent): unknown {

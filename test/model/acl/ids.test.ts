@@ -1,7 +1,6 @@
 /** Ids are parsed as Apache does, by the spec and by the server. */
 // runner: computes
 import test from 'ava'
-import * as fc from 'fast-check'
 import { isBlock, isInBlock } from '../../../spec/acl/addresses.js'
 import { digestOf } from '../../../spec/acl/acl-model.js'
 import { buildSchemes } from '../../../src/core/acl/schemes.js'
@@ -44,28 +43,4 @@ test('ACL-30: a byte order mark is a part of the user’s name', (t) => {
   t.deepEqual(authenticator(nodeHash, defaultConfig())('digest', auth, []), [
     { scheme: 'digest', id: expected },
   ])
-})
-
-test('ACL-24, ACL-43: the server reads and matches IPv6 blocks as the spec does', async (t) => {
-  const group = fc.constantFrom('0', '0', '1', 'fd00', 'FD80', '8000', 'ffff', '00001', 'g', '')
-  const groups = (minLength: number, maxLength: number) =>
-    fc.array(group, { minLength, maxLength }).map((all) => all.join(':'))
-  const address = fc.oneof(
-    groups(7, 9),
-    fc.array(groups(0, 4), { minLength: 2, maxLength: 3 }).map((halves) => halves.join('::')),
-    fc.constant('128.0.0.1'),
-  )
-  const client = fc.constantFrom('0:0:0:0:0:0:0:1', 'fd00:0:0:0:0:0:0:1', '8000:0:0:0:0:0:0:0', '128.0.0.1')
-  const bits = fc.constantFrom('', '/0', '/1', '/8', '/9', '/16', '/17', '/33', '/127', '/128', '/129')
-  const seen = new Set<string>()
-  await fc.assert(
-    fc.property(client, address, bits, (from, host, length) => {
-      const id = host + length
-      const found = [ip.isValid(id), ip.matches(from, id)].join()
-      if (id.includes(':')) seen.add(found)
-      return found === [isBlock(id, true), isInBlock(from, id)].join()
-    }),
-    { numRuns: 5000 },
-  )
-  t.is(seen.size, 3)
 })

@@ -49,7 +49,7 @@ export const setups: readonly Setup[] = [
 
 const ofScheme = <Text>(scheme: string, ids: readonly Text[]) => ids.map((id) => ({ scheme, id }))
 
-export const addresses = ['127.0.0.1', '10.1.2.3', '200.1.2.255', '::1']
+export const addresses = ['127.0.0.1', '10.1.2.3', '200.1.2.255', '::1', 'fd00:0:0:0:0:0:0:1']
 const users: readonly Id[] = [
   ...ofScheme('digest', [digest('ann:secret'), digest('bob:secret')]),
   ...ofScheme('sasl', ['ann', 'super']),
@@ -67,6 +67,7 @@ export const validIds: readonly Id[] = [
   ...ofScheme('digest', [digest('ann:secret'), digest('ann:other'), digest('bob:secret'), ':x', 'a:b::']),
   ...ofScheme('ip', ['127.0.0.1', '127.0.0.0', '10.0.0.0/8', '10.1.2.2/31', '10.1.2.4/30', '11.1.2.3/8']),
   ...ofScheme('ip', ['200.1.2.255/32', '128.0.0.0/1', '9.9.9.9/0', '+10.01.2.3/000000000024', '1.1.1.1/-0']),
+  ...ofScheme('ip', ['fd00::/8', 'FD80::/9', 'fd00::1', '0:0:0:0:0:0:0:0/127', '::2/127', '8000::/0']),
   ...ofScheme('sasl', ['ann', 'anybody', 'anyone', 'CN=ann', 'ann@REALM', 'ann/host@REALM', '@', 'a/b/c']),
   ...ofScheme('x509', ['CN=ann', 'CN=bob', '', 'OID.1.23=#0a0b']),
 ]
@@ -110,6 +111,19 @@ export const storedAcl: fc.Arbitrary<readonly Acl[]> = fc.array(
   { maxLength: 4 },
 )
 
+/** Users that no entry names, and entries that no client matches. The server indexes long lists of either, and long ids. */
+const sizes = fc.constantFrom(0, 0, 12, 40)
+export const strangers: fc.Arbitrary<readonly Id[]> = sizes.map((length) =>
+  Array.from({ length }, (_, at) => ({ scheme: 'digest', id: digest(`client${at}:secret`) })),
+)
+export const longAcl: fc.Arbitrary<readonly Acl[]> = fc
+  .tuple(storedAcl, sizes, fc.constantFrom(1, 1, 1, 2000))
+  .map(([acl, length, letters]) => [
+    ...Array.from({ length }, (_, at) => ({ perms: 31, id: { scheme: 'digest', id: `other${at}:x` } })),
+    ...acl,
+    { perms: 31, id: { scheme: 'digest', id: `other:${'x'.repeat(letters)}` } },
+  ])
+
 /** Most entries are valid, and many are equal or name the same user, so that duplicates and replacements meet (ACL-40). */
 export const askedAcl: fc.Arbitrary<readonly AskedAcl[]> = fc.array(
   fc.record(
@@ -131,7 +145,74 @@ export const askedAcl: fc.Arbitrary<readonly AskedAcl[]> = fc.array(
 
 const textOf = (...chunks: string[]) =>
   fc.array(fc.constantFrom(...chunks), { maxLength: 7 }).map((parts) => parts.join(''))
+const mostly = (usual: readonly string[], rare: readonly string[]) =>
+  fc.oneof({ weight: 6, arbitrary: fc.constantFrom(...usual) }, fc.constantFrom(...rare))
 const number = fc.constantFrom('0', '1', '10', '127', '255', '256', '+1', '-0', '-1', '000000000001', '')
+
+const groups = (minLength: number, maxLength: number) =>
+  fc
+    .array(mostly(['0', '0', '1', 'fd00', 'FD80', '8000', 'ffff'], ['00001', 'g', 'g1', '1g', '']), {
+      minLength,
+      maxLength,
+    })
+    .map((all) => all.join(':'))
+
+export const ipv6Block: fc.Arbitrary<Id> = fc
+  .tuple(
+    fc.oneof(
+      groups(7, 9),
+      fc.array(groups(0, 4), { minLength: 2, maxLength: 3 }).map((halves) => halves.join('::')),
+    ),
+    fc.constantFrom('', '/0', '/1', '/8', '/9', '/16', '/17', '/33', '/127', '/128', '/129'),
+  )
+  .map((parts) => ({ scheme: 'ip', id: parts.join('') }))
+
+/** Random chunks almost never form a name, so this one has the right form, apart from a rare wrong part. */
+export const distinguishedName: fc.Arbitrary<Id> = fc
+  .array(
+    fc.tuple(
+      mostly([',', ';', '+', ', '], ['', ' ', ',,']),
+      mostly(['CN=', 'o =', '1.2=', 'OID.2.34.5='], ['CN', 'X=', '3.1=', '1=', 'x1.2=', '1.2x=', '=']),
+      fc.constantFrom('', '', ' ', '  '),
+      mostly(
+        [
+          'a',
+          '',
+          'a b',
+          '"a"',
+          '"a,b"',
+          '""',
+          '"a\\""',
+          'a\\,b',
+          '\\0a',
+          '\\\\',
+          '#0a',
+          '#0A0b',
+          'a#',
+          'a=b',
+        ],
+        [
+          '"a',
+          'a"',
+          '"a"b',
+          '"a" b',
+          '\\',
+          '\\x',
+          '\\0',
+          '\\0x',
+          '\\x0a',
+          '#',
+          '#0',
+          '#0ax',
+          '#x#0a',
+          '#0a 0b',
+        ],
+      ),
+      fc.constantFrom('', '', ' ', '  '),
+    ),
+    { minLength: 1, maxLength: 3 },
+  )
+  .map((parts) => ({ scheme: 'x509', id: parts.flat().slice(1).join('') }))
 
 /** Texts from the chunks of each scheme's syntax. */
 export const oddId: fc.Arbitrary<Id> = fc.oneof(
