@@ -20,6 +20,8 @@ export type { Truncated } from './truncated.js'
 export type { DatabaseAfter, LearnerLeaving, Leaving } from './leaving.js'
 export type { LeaderEvent } from './leader-event.js'
 export type { Forwarded, LearnerEvent } from './learner-event.js'
+export type { History, Term } from '../history/history.js'
+export type { AnnouncedHistory } from '../wire/peer/history-bytes.js'
 export type {
   LeaderMessage,
   LearnerInfo,
