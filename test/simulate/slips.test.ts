@@ -27,7 +27,7 @@ for (const [id, seed, rule] of [
   ['start-without-the-marked-change', 2, 'HISTORY-80'],
   ['leader-without-the-marked-change', 2, 'HISTORY-80'],
   ['diverged-learner-gets-a-diff', 54, 'HISTORY-81'],
-  ['remembered-lists-ignored', 77, 'HISTORY-31'],
+  ['remembered-lists-ignored', 61, 'HISTORY-31'],
 ] as const)
   test.serial(`the operator's slips expose the mutant ${id}`, async (t) => {
     const mutant = historyMutants.find((each) => each.id === id)!

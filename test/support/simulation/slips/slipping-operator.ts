@@ -84,13 +84,17 @@ class SlippingOperator {
     if (choice === 2) return this.stop(random.pick(this.all))
     if (choice === 3) return this.isolate(sids.filter(() => random.below(2) === 0))
     const chosen = this.planned.filter(() => random.below(2) === 0).map((sid) => this.machine(sid))
+    // Two lists are most dangerous while the servers that have one can't reach those that have the other.
+    if (choice < 2 && !this.touchesData) this.isolate(chosen.map(({ sid }) => sid))
     for (const machine of chosen)
       await this.restart(machine, () => `with ${this.planned.join(' ')}`, this.planned)
   }
 
   /** Empty servers that are a quorum found a new ensemble, so a run that must lose nothing has no such list. */
   private plan(): void {
-    const list = sids.filter(() => this.random.below(3) > 0)
+    // A short list can have a quorum that shares no server with a quorum of the earlier list.
+    const isShort = !this.touchesData && this.random.below(3) === 0
+    const list = sids.filter(() => this.random.below(3) > (isShort ? 1 : 0))
     const empty = list.filter((sid) => this.machine(sid).served.size === 0)
     if (list.length > 0 && (this.touchesData || 2 * empty.length <= list.length)) this.planned = list
   }
@@ -172,7 +176,11 @@ class SlippingOperator {
       machine.start(sids)
       await this.pass(2000)
     }
-    if (!(await this.untilAllServe()) && this.touchesData) await this.keepOne()
+    if (!(await this.untilAllServe())) {
+      if (this.touchesData) await this.keepOne()
+      // ELECTION-22: empty servers can't complete a quorum, until the operator declares them to be new.
+      else if (2 * withData!.length < sids.length) await this.startAsNew(empty!)
+    }
     if (!(await this.untilAllServe()))
       throw new Violation('BROADCAST-85', `not all servers serve in the end: ${this.machines.modes}`)
     this.isWriting = false
@@ -185,11 +193,14 @@ class SlippingOperator {
     this.tell(`empty all but ${kept?.sid ?? 'none'}`)
     const others = this.all.filter((machine) => machine !== kept)
     for (const machine of others) await this.stop(machine)
-    for (const machine of others) {
-      machine.empty()
+    for (const machine of others) machine.empty()
+    await this.startAsNew(others)
+  }
+
+  private async startAsNew(machines: readonly Machine[]): Promise<void> {
+    for (const machine of machines) await this.stop(machine)
+    for (const machine of machines) {
       declareNew(machine.member.disk)
-    }
-    for (const machine of others) {
       machine.start(sids)
       await this.pass(3000)
     }
