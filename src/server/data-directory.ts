@@ -169,6 +169,14 @@ export class DataDirectory {
     removeDeclaration(this.options.outside.disk, this.options.config)
   }
 
+  /** HISTORY-12: a change is committed, and the log has reached `last`. Call it regularly, because a busy server puts saves off. */
+  noteCommitted(change: Zxid, last: Zxid): void {
+    const { config, outside } = this.options
+    this.history.advanceMark(change, last)
+    // If the log isn't synced, a power loss could keep the mark and lose its change. So only a stop saves it then.
+    if (config.forceSync) this.history.saveMarkSoon(outside.clock)
+  }
+
   /** Closes the log and suspends the housekeeping until `reopen`, so that files can be truncated or replaced. */
   async suspend(): Promise<void> {
     await Promise.all([this.housekeeping.suspend(), this.log.close()])

@@ -341,9 +341,7 @@ export class Server implements RunningServer, LifeContext {
   /** A standalone server applies a write only once it is durable. */
   private noteCommitted(): void {
     const { tree } = this.core.state
-    const { history } = this.directory
-    history.advanceMark(tree.lastChangeZxid, tree.lastProcessedZxid)
-    history.saveMarkSoon(this.clock)
+    this.directory.noteCommitted(tree.lastChangeZxid, tree.lastProcessedZxid)
   }
 
   private reportIdle(): void {

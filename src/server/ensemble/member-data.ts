@@ -114,10 +114,8 @@ export class MemberData {
 
   /** HISTORY-12: while clients are served, the entire tree is committed. */
   noteCommitted(): void {
-    const { history } = this.directory
     if (this.entries !== undefined) this.served = this.tree.lastChangeZxid
-    history.advanceMark(this.served, this.onDisk)
-    history.saveMarkSoon(this.options.outside.clock)
+    this.directory.noteCommitted(this.served, this.onDisk)
   }
 
   /** Saves a snapshot before the first log, so that a restart knows that the log is complete. */

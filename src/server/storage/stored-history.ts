@@ -163,7 +163,7 @@ export class StoredHistory {
     if (mark.zxid > (this.mark?.zxid ?? 0n)) this.committed.mark = mark
   }
 
-  /** Begins to save a mark that has changed. Call it regularly, because a busy server puts that off. */
+  /** Begins to save a mark that has changed, unless it was saved too often. */
   saveMarkSoon(clock: Clock): void {
     if (!this.committed.isSaved) this.committed.saveSoon(clock.elapsed())
   }
