@@ -7,19 +7,27 @@
 import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
 import { isDueRepair, validateIncident } from './validate-incident.js'
-import { basicActs } from './operator.js'
+import { drawIncident } from './operator.js'
+import { loadIncident, storeIncident } from './stored-incident.js'
 
 const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 80))
 const first = Number(process.env['INCIDENT_SEED'] ?? firstSeed(seeds))
+
+/** A seed that fails writes its file, so that it can be added to the rare incidents below. */
+const fileOf = (seed: number): string => `test/postmortem/rare-incidents/${seed}.json.br`
+const validateStored = (seed: number) => validateIncident(loadIncident(fileOf(seed)))
 
 test('an operator’s mistakes are reported, and their repair loses no acknowledged write', async (t) => {
   t.timeout(3_600_000)
   const counts = { clean: 0, unknown: 0, fault: 0, losing: 0 }
   // A few seeds may lose nothing, so further ones are taken until one does.
   for (let seed = first; seed < first + seeds + (counts.losing > 0 ? 0 : 100); seed++) {
-    const { failures, report, story, lost } = await validateIncident(seed).catch((cause) => {
-      throw new Error(`INCIDENT_SEED=${seed}`, { cause })
-    })
+    const { failures, report, story, lost } = await drawIncident(seed)
+      .then(validateIncident)
+      .catch((cause) => {
+        throw new Error(`INCIDENT_SEED=${seed}`, { cause })
+      })
+    if (failures.length > 0) storeIncident(await drawIncident(seed), fileOf(seed))
     counts[report.verdict]++
     if (lost > 0) counts.losing++
     t.deepEqual(failures, [], [`INCIDENT_SEED=${seed}: ${report.sentence}`, ...story].join('\n'))
@@ -28,7 +36,7 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   t.not(counts.losing, 0)
 })
 
-/** Incidents that about one seed in a thousand draws. A change to the simulation can make a seed draw another one, so each says what it expects. */
+/** Incidents that about one seed in a thousand has drawn, with the lost writes and some words of the report. */
 const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, words: string]>> = {
   'beside a conflict, only files from before a SNAP have some writes': [
     5_000_344,
@@ -79,38 +87,36 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
 
 for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
   test.serial(`no write is lost if ${what}`, async (t) => {
-    const { failures, report, lost } = await validateIncident(seed, basicActs)
-    t.is(lost, lostWrites, 'the seed draws another incident: find one that draws this one')
+    const { failures, report, lost } = await validateStored(seed)
+    t.is(lost, lostWrites)
     t.deepEqual(failures, [])
     const told = [report.sentence, ...report.causes.map(({ trace }) => trace)].join('\n')
     t.true(told.includes(words), told)
   })
 
-/** Rare incidents that are drawn from all acts, each with a line of its story. */
-const rareOfAllActs: Readonly<Record<string, readonly [seed: number, line: string]>> = {
-  'the logs after a restored snapshot are gone up to the next epoch': [308, '7072 ms: deletes logs 1, 4, 5'],
-  'the repair empties a second server of an earlier quorum': [718, '10701 ms: removes the newest log 3'],
-  'a failed leader’s epoch outvotes the newest proposals': [81_184_899, '4901 ms: stops 2'],
-  'logs conflict, but end alike': [70_000_092, '8225 ms: runs standalone 2, 1'],
-  'only a former dataLogDir has another ensemble’s writes': [70_000_931, '10624 ms: changes dataLogDir 1, 3'],
-  'a former dataLogDir is ahead, without a lasting write': [234_836_442, '12600 ms: changes dataLogDir 2, 3'],
-  'the other lists lack a standalone server': [70_001_200, '7613 ms: shortens the list of members 2, 1'],
-  'another ensemble’s tree seems to be behind': [81_000_060, '8652 ms: brings another ensemble’s folder 2'],
-  'a shorter list lacks a myid that was given twice': [840_277_564, '9402 ms: scales down and up again 1, 2'],
-  'a myid is given twice just before a list without it': [840_277_897, '2102 ms: gives a myid twice 2, 1'],
+const rareRepairs: Readonly<Record<string, number>> = {
+  'the logs after a restored snapshot are gone up to the next epoch': 308,
+  'the repair empties a second server of an earlier quorum': 718,
+  'a failed leader’s epoch outvotes the newest proposals': 81_184_899,
+  'logs conflict, but end alike': 70_000_092,
+  'only a former dataLogDir has another ensemble’s writes': 70_000_931,
+  'a former dataLogDir is ahead, without a lasting write': 234_836_442,
+  'the other lists lack a standalone server': 70_001_200,
+  'another ensemble’s tree seems to be behind': 81_000_060,
+  'a shorter list lacks a myid that was given twice': 840_277_564,
+  'a myid is given twice just before a list without it': 840_277_897,
 }
 
-for (const [what, [seed, line]] of Object.entries(rareOfAllActs))
+for (const [what, seed] of Object.entries(rareRepairs))
   test.serial(`the advice works if ${what}`, async (t) => {
-    const { failures, story } = await validateIncident(seed)
-    t.true(story.includes(line), 'the seed draws another incident: find one that draws this one')
-    t.deepEqual(failures, [])
+    const { failures, story } = await validateStored(seed)
+    t.deepEqual(failures, [], story.join('\n'))
   })
 
 test.serial(
   'BROADCAST-14: a server that stops before it writes currentEpoch needs a repair only for Apache',
   async (t) => {
-    const { failures, report } = await validateIncident(81_184_559)
+    const { failures, report } = await validateStored(81_184_559)
     t.deepEqual(failures, [])
     t.regex(report.sentence, /server 3 can't start: its file currentEpoch .* only Apache refuses that/)
   },

@@ -88,10 +88,6 @@ const acts = {
   'gives a myid twice': ({ ensemble, chosen: [machine], random }) => {
     machine!.stop().myid = random.pick(ensemble.machines.filter((other) => other !== machine)).image.myid
   },
-} satisfies Record<string, Act>
-
-/** The seeds of rare incidents are drawn without these. */
-const furtherActs = {
   'removes the newest log': onEach(({ files }, { folders }) => {
     const names = [...files.keys()].map((path) => path.replace(`${folders.logs}/`, ''))
     files.delete(`${folders.logs}/${sorted('log', names).at(-1)?.name}`)
@@ -113,23 +109,18 @@ const furtherActs = {
   },
 } satisfies Record<string, Act>
 
-const allActs = { ...acts, ...furtherActs }
-
-export type ActName = keyof typeof allActs
-
-export const basicActs = Object.keys(acts) as ActName[]
+export type ActName = keyof typeof acts
 
 export interface Incident {
+  readonly seed: number
   /** As it is when its folders are copied. */
   readonly ensemble: OperatedEnsemble
   readonly done: readonly { readonly name: ActName; readonly chosen: readonly Machine[] }[]
   readonly story: readonly string[]
 }
 
-export async function drawIncident(
-  seed: number,
-  names = Object.keys(allActs) as ActName[],
-): Promise<Incident> {
+export async function drawIncident(seed: number): Promise<Incident> {
+  const names = Object.keys(acts) as ActName[]
   const random = new Random(seed, 1)
   const ensemble = new OperatedEnsemble(seed, newImages(random.pick([3, 3, 3, 5]), random.below(2) === 0))
   const { machines, network, queue } = ensemble
@@ -172,7 +163,7 @@ export async function drawIncident(
       )
       tell(name, chosen)
       done.push({ name, chosen })
-      await allActs[name]({ ensemble, random, chosen, earlier: random.pick(images) })
+      await acts[name]({ ensemble, random, chosen, earlier: random.pick(images) })
     }
     startSome(0.7)
     if (random.below(3) > 0) network.healAll()
@@ -184,7 +175,7 @@ export async function drawIncident(
     for (const machine of machines) machine.stop()
     tell('stops', machines)
   } else await ensemble.pass(6000)
-  return { ensemble, done, story }
+  return { seed, ensemble, done, story }
 }
 
 export const shuffled = <Item>(items: readonly Item[], random: Random): Item[] =>

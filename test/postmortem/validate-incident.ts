@@ -1,4 +1,4 @@
-/** The properties of a post-mortem, on the incident of one seed. */
+/** The properties of a post-mortem, on one incident. */
 import { relative, sep } from 'node:path'
 import { Random } from '../../src/base/random/random.js'
 import { noPaint } from '../../src/base/text/colors.js'
@@ -11,7 +11,7 @@ import { newFolder, removeFolder } from '../support/folders.js'
 import { filesIn, writesInFile, writesInTree } from './find-writes.js'
 import { Repairer } from './follow-advice.js'
 import { type Image, OperatedEnsemble } from './operated-ensemble.js'
-import { type ActName, drawIncident, type Incident, shuffled } from './operator.js'
+import { type ActName, type Incident, shuffled } from './operator.js'
 
 const writesIn = (files: Iterable<readonly [string, Buffer]>): Set<string> =>
   new Set([...files].flatMap(([path, bytes]) => writesInFile(path, bytes)))
@@ -111,8 +111,7 @@ async function writeFor(ensemble: OperatedEnsemble, milliseconds: number): Promi
   await ensemble.pass(300)
 }
 
-export async function validateIncident(seed: number, acts?: ActName[]) {
-  const { ensemble, done, story } = await drawIncident(seed, acts)
+export async function validateIncident({ seed, ensemble, done, story }: Incident) {
   const { machines, acknowledged } = ensemble
   const images = machines.map(({ image }) => image)
   const hasLogs = seed % 2 === 0
