@@ -109,6 +109,8 @@ export interface Store {
    * snapshot contains transactions that the TRUNC removes (BROADCAST-41).
    */
   readonly startsOver: boolean
+  /** The server has ended its process at a TRUNC. Only one without the repair of BROADCAST-41c does that. */
+  readonly hasExited?: true
 }
 
 /** A packet to send, with its destination. */

@@ -514,12 +514,14 @@ export const closeConnection = (follower: FollowerContext): FollowerContext =>
  * transactions that it has only in memory. It also clears `startsOver`, so that the server reports its real last zxid again
  * instead of 0 (BROADCAST-41).
  *
- * Apache reloads only after SNAP. A learner without the repair still reloads after TRUNC, because Apache's known bug there
- * would hide the bugs of a change.
+ * Apache reloads only after SNAP. Among three or more servers, a learner without the repair still reloads after TRUNC, because
+ * Apache's known bug there would hide the bugs of a change.
  */
 export function forgetSynchronization(follower: FollowerContext): FollowerContext {
   const { syncMode } = follower
-  const reloads = syncMode === 'SNAP' || syncMode === 'TRUNC' || !lacks(follower, 'BROADCAST-64')
+  const reloads =
+    syncMode === 'SNAP' ||
+    !lacks(follower, syncMode === 'TRUNC' ? 'BROADCAST-64 after TRUNC' : 'BROADCAST-64')
   return { ...(reloads ? reload(follower) : follower), startsOver: false }
 }
 

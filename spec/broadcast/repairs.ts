@@ -8,10 +8,20 @@ import type { Store } from './broadcast-types.js'
 /** The rules whose repair a setting can turn off. */
 export type OptionalRepair =
   | 'BROADCAST-41'
+  | 'BROADCAST-41c'
   | 'BROADCAST-61'
   | 'BROADCAST-63'
   | 'BROADCAST-64'
   | 'RECONFIGURATION-40'
 
-export const lacks = ({ ensemble }: Pick<Store, 'ensemble'>, repair: OptionalRepair): boolean =>
-  ensemble.without?.includes(repair) === true
+/** The part of BROADCAST-64 that hides a known bug of Apache. That bug needs three servers. */
+const afterTrunc = 'BROADCAST-64 after TRUNC'
+
+/** The setting for an ensemble that lacks these repairs. With two servers, no part of BROADCAST-64 has to stay. */
+export const settingWithout = (repairs: readonly string[], servers: number): readonly string[] =>
+  servers <= 2 && repairs.includes('BROADCAST-64') ? [...repairs, afterTrunc] : repairs
+
+export const lacks = (
+  { ensemble }: Pick<Store, 'ensemble'>,
+  repair: OptionalRepair | typeof afterTrunc,
+): boolean => ensemble.without?.includes(repair) === true

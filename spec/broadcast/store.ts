@@ -74,6 +74,9 @@ export function applyAll<S extends Store>(store: S, txns: readonly Txn[]): S {
 
 /** BROADCAST-41: removes the log records after a zxid, and reloads the database from what is left on disk. */
 export function truncate<S extends Store>(store: S, zxid: Zxid): S {
+  // Apache exits if it finds no log to cut. Its own leader never sends TRUNC to a server without transactions.
+  const isEmpty = lastLogged(store.disk) === 0 && store.database.lastProcessed === 0
+  if (isEmpty && lacks(store, 'BROADCAST-41c')) return { ...store, hasExited: true }
   const disk = { ...store.disk, log: store.disk.log.filter((txn) => txn.zxid <= zxid) }
   const cut = reload({ ...store, disk })
   // Apache reports the zxid of TRUNC, even if its snapshot has brought later transactions back.

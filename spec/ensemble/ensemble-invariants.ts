@@ -74,6 +74,7 @@ export const ofWorld: readonly Invariant<[World]>[] = [
   noted('BROADCAST-51', 'a leader proposes within the counters of its epoch'),
   noted('BROADCAST-39', "a leader's zxids continue from its epoch"),
   noted('BROADCAST-79', 'epochs do not go back'),
+  noted('BROADCAST-41', 'a learner can execute the TRUNC that it is sent'),
   {
     rule: 'BROADCAST-78',
     name: 'a zxid names one transaction',

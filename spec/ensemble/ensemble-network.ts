@@ -7,6 +7,7 @@ import type { LeaderContext } from '../broadcast/leader-context.js'
 import { isQuorum, quorumsBy } from '../broadcast/ensemble-quorums.js'
 import type { Arrival, Ensemble, Note, Packet, Snapshot, Txn } from '../broadcast/broadcast-types.js'
 import { lastCounter, makeZxid, type Sid } from '../broadcast/zxid.js'
+import { settingWithout } from '../broadcast/repairs.js'
 import { lastLogged } from '../broadcast/store.js'
 import { endedOf, peersOf } from './connections.js'
 import { electionSteps } from './elections.js'
@@ -81,7 +82,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     forceSnapSync: setup.snap,
     committedLogLimit: 500,
     counterLimit: setup.counterLimit ?? lastCounter,
-    ...(setup.without && { without: setup.without.split(',') }),
+    ...(setup.without && { without: settingWithout(setup.without.split(','), all.length) }),
     ...(setup.quorums === undefined
       ? {}
       : { quorums: quorumsBy(setup.quorums, all.slice(0, setup.servers)) }),
@@ -146,6 +147,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
         ...(wrong === null ? [] : [{ type: 'broken' as const, rule: 'BROADCAST-79', found: wrong }]),
         ...early.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-39', found })),
         ...beyond.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-51', found })),
+        ...(taken.server.peer.hasExited ? [exitAtTrunc] : []),
       ]
       return {
         local: taken.server,
@@ -230,6 +232,12 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     show: (_process: number, server: Server) => showServer(server),
     showWorld,
   }
+}
+
+const exitAtTrunc: Seen = {
+  type: 'broken',
+  rule: 'BROADCAST-41',
+  found: 'a learner exits at TRUNC, because it has no log to cut',
 }
 
 /** The proposals of a step that have zxids of an earlier epoch. */

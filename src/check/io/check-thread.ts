@@ -6,7 +6,7 @@ import { type CheckOptions, OptionError } from '../plan/check-options.js'
 import { planChecks } from '../plan/check-plan.js'
 import { validateBounds } from '../plan/validate-options.js'
 import type { CheckEvent } from '../run/context.js'
-import { leavesProof, withApacheViolation } from '../run/evidence.js'
+import { leavesProof, onAllProtocols } from '../run/evidence.js'
 import { runPlan } from '../run/run-plan.js'
 import type { CheckSummary } from './check.js'
 import { engine } from './engine.js'
@@ -32,7 +32,7 @@ async function runCheck(options: CheckOptions, signal: AbortSignal): Promise<Che
   const warnings: string[] = []
   const emit = (event: CheckEvent) => void (event.type === 'warning' && warnings.push(event.text))
   const report = await runPlan(plan, { engine, host, signal, emit })
-  const runs = [...withApacheViolation(report), ...(report.upgrade?.runs ?? [])]
+  const runs = [...onAllProtocols(report), ...(report.upgrade?.runs ?? [])]
   const lost = runs.find((run) => run.lost)?.lost
   if (lost !== undefined) throw new Error(lost)
   if (plan.out !== undefined) await host.writeReport(join(plan.out, 'report.md'), [{ plan, report }])

@@ -1,5 +1,4 @@
 /** Builds the state space for a `ModelRequest`: looks up the model, validates the bounds, and loads the user's variant, if any. */
-import { overKnownBugs } from '../../../spec/variants/apache.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile, type ModelOption } from '../model/model-options.js'
@@ -38,10 +37,7 @@ export async function spaceOf(argument: unknown): Promise<Space> {
       `the model ${model.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
     )
   if (bounds['upgrade']) recordBuilding()
-  const variant = overKnownBugs(
-    await loadRequestedVariant(request),
-    String(bounds['without'] ?? '').split(','),
-  )
+  const variant = await loadRequestedVariant(request)
   if (variant?.quorums !== undefined && model.onlyMajorities)
     throw new InputError(
       `in the model ${model.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,

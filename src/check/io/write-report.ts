@@ -9,7 +9,7 @@ import { formatDifferences } from '../diff/format-diff.js'
 import { compareRules } from '../diff/rule-diff.js'
 import { cornerTable } from '../larger-bounds/format-larger-bounds.js'
 import type { CheckPlan } from '../plan/check-plan.js'
-import { formatApache } from '../print/format-apache.js'
+import { formatProtocol } from '../print/format-apache.js'
 import { summaryRows } from '../report/format-result.js'
 import {
   type ReportedChange,
@@ -17,7 +17,7 @@ import {
   type ReportedRun,
   reportPage,
 } from '../report/report-page.js'
-import { type CheckReport, decisiveRequest, type ModelResult, withApacheViolation } from '../run/evidence.js'
+import { type CheckReport, decisiveRequest, type ModelResult, onAllProtocols } from '../run/evidence.js'
 import { capturedBy } from './captured-values.js'
 import { ownVersion } from './load-version.js'
 
@@ -33,26 +33,25 @@ export function writeReport(file: string, reports: readonly PlanReport[]): void 
   writeFileSync(file, page)
 }
 
-function describeCheck({ plan: { variant, requests }, report }: PlanReport): ReportedCheck {
+function describeCheck({ plan, report }: PlanReport): ReportedCheck {
+  const { variant, requests } = plan
   return {
     ...(variant && { change: describeChange(variant) }),
     verdict: report?.verdict ?? 'unfinished',
     missing: report?.missing ?? requests.map(({ model }) => model),
-    runs: report ? listRuns(report) : [],
+    runs: report ? listRuns(plan, report) : [],
   }
 }
 
-/** The sentence on Apache's protocol goes to the run that decides the verdict on new servers alone. */
-function listRuns(report: CheckReport): readonly ReportedRun[] {
-  const { apache, upgrade } = report
-  const alone = withApacheViolation(report).map(reportRun)
-  const decisive = alone.find(({ verdict }) => verdict === 'violated') ?? alone[0]
-  return [
-    ...alone.map((run): ReportedRun =>
-      apache && run === decisive ? { ...run, rows: [...run.rows, ['protocol', formatApache(apache)]] } : run,
-    ),
-    ...(upgrade?.runs ?? []).map(reportRun),
-  ]
+/** The sentence on the protocols goes to the run that decides the verdict. Apache's runs are listed only if they change it. */
+function listRuns(plan: CheckPlan, report: CheckReport): readonly ReportedRun[] {
+  const alone = report.decidedBy === 'apache' ? onAllProtocols(report) : report.models
+  const runs = [...alone, ...(report.upgrade?.runs ?? [])].map(reportRun)
+  const decisive = runs.find(({ verdict }) => verdict === 'violated') ?? runs[0]
+  const protocol = formatProtocol(plan, report)
+  return runs.map((run): ReportedRun =>
+    protocol && run === decisive ? { ...run, rows: [...run.rows, ['protocol', protocol]] } : run,
+  )
 }
 
 function reportRun(model: ModelResult): ReportedRun {

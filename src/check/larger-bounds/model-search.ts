@@ -91,10 +91,12 @@ export class ModelSearch {
     return this.walks([...first, ...this.corners.map(({ bounds }) => bounds)], fewWalks)
   }
 
-  /** More walks in the corners where it does, and the range of the fewest servers, which finds most bugs within seconds. */
+  /** More walks in the corners where it does, and the ranges of two servers, which find most bugs within seconds. */
   sample(): readonly Probe[] {
     const differing = this.rankCorners().flatMap(({ bounds }) => (this.differs(bounds) ? [bounds] : []))
-    return this.scope.isBrief ? [] : [...this.walks(differing, someWalks), ...this.ranges().slice(0, 1)]
+    return this.scope.isBrief
+      ? []
+      : [...this.walks(differing, someWalks), ...this.ranges().slice(0, 1), ...this.rangeOfSmallEnsemble()]
   }
 
   /** All bounds that fit, many walks and the first states where the variant differs, and some walks everywhere else. */
@@ -164,6 +166,18 @@ export class ModelSearch {
       ...range,
       states: statesFor(range.bounds),
     }))
+  }
+
+  /** A variant's own goal or its quorums may need their number of servers. */
+  private rangeOfSmallEnsemble(): readonly Probe[] {
+    const { request, model } = this.run
+    const { smallEnsemble } = this.searchRanges
+    if (smallEnsemble === undefined || 'goal' in request.bounds) return []
+    const range = rangesAround(request.bounds, model)[0]!
+    const [bounds, to] = [moved(range.bounds, smallEnsemble, model), moved(range.to, smallEnsemble, model)]
+    return serversIn(bounds) === serversIn(smallEnsemble)
+      ? [{ method: 'range', bounds, to, states: statesFor(bounds) }]
+      : []
   }
 
   /** Explores the next bounds. A sweep covers those of its ranges, so it is repeated with each of the others. */

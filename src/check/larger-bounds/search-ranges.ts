@@ -19,6 +19,8 @@ export interface SearchRanges {
   readonly ranges?: Readonly<Record<string, readonly [from: number, to: number]>>
   /** Whether the ranges are elections, writes and crashes, in this order, and no step depends on how many are left. */
   readonly isSwept?: true
+  /** A further ensemble that is small enough for the ranges. */
+  readonly smallEnsemble?: Bounds
   /** Ordered by how many of our sample bugs they find for their cost. */
   readonly corners?: readonly Corner[]
   /** The smallest bounds in which a server that has served restarts, and a leader is elected again. */
@@ -42,6 +44,7 @@ export const searchRanges: Readonly<Record<string, SearchRanges>> = {
   ensemble: {
     ranges: { epochs: [1, 4], transactions: [0, 9], crashes: [0, 4] },
     isSwept: true,
+    smallEnsemble: { servers: 1, observers: 1 },
     corners: [
       shallow({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
       walked({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),

@@ -18,6 +18,8 @@ export interface CheckOptions {
   readonly noBeyond?: boolean | undefined
   /** Checks a change of the broadcast only on zoospec's protocol, and not on Apache's. */
   readonly noApache?: boolean | undefined
+  /** Checks a change of the broadcast only on Apache's protocol, and not on zoospec's. */
+  readonly onlyApache?: boolean | undefined
   /** Makes the exit code 3 unless the proved protocol allows every explored step. */
   readonly proof?: boolean | undefined
   /** Keeps raising the bounds until a violation is found, or `minutes` have passed. */
@@ -119,6 +121,8 @@ export const conflicts = [
     message: "--proof explores every state in one run; it can't be combined with {other}",
   },
   { flag: 'no-apache', needs: 'variant' },
+  { flag: 'only-apache', needs: 'variant' },
+  { flag: 'only-apache', excludes: ['no-apache', 'proof', 'shard'] },
   { flag: 'upgrade', needs: 'variant', message: '--upgrade needs --variant FILE: the new version' },
   { flag: 'upgrade', excludes: ['walk', 'proof', 'checkpoint', 'cluster', 'shard', 'raise-bounds'] },
   { flag: 'cluster', excludes: ['walk', 'workers', 'raise-bounds', 'resume', 'report'] },

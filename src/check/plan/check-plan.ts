@@ -11,6 +11,7 @@ import {
   type ModelOption,
   runs,
 } from '../model/model-options.js'
+import { changesBroadcast, isOnApache, onApache } from '../model/protocol.js'
 import { hasComparedModel } from '../proof/within-proof.js'
 import { numberOptions, OptionError, type OutputFormat, type PlanOptions } from './check-options.js'
 import {
@@ -35,8 +36,8 @@ export interface CheckPlan {
   readonly minutes?: number
   /** Whether a variant is also tried at larger bounds. */
   readonly beyond: boolean
-  /** Whether a change of the broadcast is also checked on Apache's protocol. */
-  readonly apache: boolean
+  /** The protocols on which a change of the broadcast is checked. With both, the requests are those on zoospec's. */
+  readonly protocols: 'both' | 'zoospec' | 'apache'
   /** `--proof`: the check fails unless the machines refine the proved abstract protocol of `spec/proof`. */
   readonly proof: boolean
   /** Present with `--upgrade`. Its runs keep the bounds that `flagged` names. `replicas` are those of the replicated tree. */
@@ -98,15 +99,17 @@ async function planCheck(
   const flagged = Object.entries(options.bounds ?? {}).flatMap(([name, value]) =>
     value === false ? [] : name,
   )
+  const onFirstProtocol = (request: ModelRequest) =>
+    (options.onlyApache && onApache(request, models)) || request
   return {
-    requests,
+    requests: requests.map(onFirstProtocol),
     changedMachines: requests.map((request) => findChangedMachines(request, variant, models)),
-    remaining: isUpgrade ? [] : remainingRequests(options, models, variant, asked),
+    remaining: isUpgrade ? [] : remainingRequests(options, models, variant, asked).map(onFirstProtocol),
     ...(variant && { variant }),
     options: planEngine(options, host),
     ...(options.raiseBounds && { minutes: options.minutes ?? numberOptions.minutes.default }),
     beyond: !options.noBeyond && !isUpgrade,
-    apache: !options.noApache,
+    protocols: options.noApache ? 'zoospec' : options.onlyApache ? 'apache' : 'both',
     proof: options.proof ?? false,
     ...(isUpgrade && { upgrade: { flagged, hasWalks: !options.noBeyond, replicas } }),
     isShared: options.isShared ?? false,
@@ -114,6 +117,27 @@ async function planCheck(
     all: options.all ?? false,
     format: options.format ?? 'brief',
   }
+}
+
+/** The plan that repeats this one on Apache's protocol; undefined if it needs none, or if none of its models has that protocol. */
+export function planOnApache(plan: CheckPlan, models: readonly ModelOption[]): CheckPlan | undefined {
+  const { variant } = plan
+  if (plan.protocols !== 'both' || plan.isShared || !variant || !changesBroadcast(variant)) return undefined
+  const move = (all: readonly ModelRequest[]) => all.flatMap((request) => onApache(request, models) ?? [])
+  const [requests, remaining = []] = [move(plan.requests), move(plan.remaining)].filter(
+    ({ length }) => length > 0,
+  )
+  return (
+    requests && {
+      ...plan,
+      protocols: 'apache',
+      requests,
+      changedMachines: requests.map((request) => findChangedMachines(request, variant, models)),
+      remaining,
+      // A checkpoint belongs to the run on zoospec's protocol.
+      options: { ...plan.options, checkpoint: undefined, resume: false },
+    }
+  )
 }
 
 function planEngine(options: PlanOptions, { processors }: PlanHost): EngineOptions {
@@ -168,6 +192,10 @@ async function refuseIgnoredOptions(
     )
   if (proof && plans.every(({ upgrade }) => upgrade !== undefined))
     refuse('proof', "because the variant's bounds ask for the check of an upgrade")
+  const reachesApache = ({ variant, requests, remaining }: CheckPlan) =>
+    variant !== undefined && changesBroadcast(variant) && [...requests, ...remaining].some(isOnApache)
+  if (options.onlyApache && !plans.some(reachesApache))
+    refuse('only-apache', "here: only a change of the broadcast can be checked on Apache's protocol")
   const hasOperator = ({ bounds }: ModelRequest) => bounds['edits'] || bounds['overrides'] || bounds['static']
   if (bounds['symmetry'] === true && plans.every(({ requests }) => requests.every(hasOperator)))
     refuse('symmetry', "with --edits, --overrides or --static, because the operator's lists name servers")

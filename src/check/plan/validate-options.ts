@@ -18,6 +18,7 @@ const schema = exactFields({
   out: text,
   noBeyond: toggle,
   noApache: toggle,
+  onlyApache: toggle,
   proof: toggle,
   raiseBounds: toggle,
   minutes: count(),

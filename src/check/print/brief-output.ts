@@ -9,6 +9,7 @@ import { coveredByAll } from '../coverage/coverage.js'
 import type { Verdict } from '../engine/verdict.js'
 import { keyOf } from '../model/findings.js'
 import { changedMachines } from '../model/model-options.js'
+import { isOnApache } from '../model/protocol.js'
 import type { CheckPlan } from '../plan/check-plan.js'
 import { formatWithinProof, refinementRule } from '../proof/within-proof.js'
 import {
@@ -123,6 +124,7 @@ export class BriefOutput {
     const { variant, upgrade } = this.plan
     const proofs = runs.flatMap(({ additions }) => additions.proof ?? [])
     if (proofs.length > 0) return proofs.map((proof) => ['proof', formatWithinProof(proof)])
+    if (isOnApache(runs[0]!.request)) return []
     const isChange = variant !== undefined && changedMachines(variant).length > 0
     return isChange && !upgrade && runs[0]!.result.verdict === 'holds'
       ? [['proof', "doesn't cover this change: it is only about the broadcast and its members"]]

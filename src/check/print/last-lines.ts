@@ -9,6 +9,7 @@ import type { Verdict } from '../engine/verdict.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 import { type ModelOption, runsAllOf } from '../model/model-options.js'
 import { isComparison } from '../model/model.js'
+import { isOnApache } from '../model/protocol.js'
 import { hintedRule } from '../models/replaced-rules.js'
 import type { CheckPlan } from '../plan/check-plan.js'
 import { paintVerdict } from '../report/format-result.js'
@@ -17,7 +18,7 @@ import {
   leavesProof,
   type MissingReplaces,
   type ModelResult,
-  withApacheViolation,
+  onAllProtocols,
 } from '../run/evidence.js'
 import { formatAdvice, type UpgradeAdvice } from '../upgrade/upgrade-advice.js'
 import { findCause } from '../variants/unexercised-cause.js'
@@ -69,13 +70,13 @@ export function formatVerdict(
   models: readonly ModelOption[],
   { look: { paint, width }, platform }: Screen,
 ): string {
-  const { verdict, exitCode, upgrade } = report
-  const checked = withApacheViolation(report)
-  const protocol = formatProtocol(report)
+  const { verdict, upgrade } = report
+  const checked = onAllProtocols(report)
+  const protocol = formatProtocol(plan, report)
   const scope = protocol === undefined ? '' : `  ${wrapWords(protocol, width - 2).join('\n  ')}\n`
   const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
   const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
-  if (upgrade !== undefined) return `${head}\n${exitCode === 0 ? scope : ''}${formatUpgrade(upgrade.advice)}`
+  if (upgrade !== undefined) return `${head}\n${scope}${formatUpgrade(upgrade.advice)}`
   if (verdict === 'not exercised') return `${formatReason(plan.variant!, checked, models)}\n${head}\n`
   if (broken === undefined) return plan.variant ? `${head}${qualify(report)}\n${scope}` : ''
   const { violation } = broken.result.violations[0]!
@@ -114,7 +115,7 @@ function formatReason(
   const advice =
     near === undefined
       ? 'it may need larger bounds, or features that no model combines: see "Limits" in spec/variants/README.md'
-      : `it differs from the spec in ${near.request.model} with ${flagsBeyond(near.additions.exercise!.bounds, near.request.bounds)}`
+      : `it differs from the spec in ${near.request.model} with ${flagsBeyond(near.additions.exercise!.bounds, near.request.bounds)}${isOnApache(near.request) ? ' --only-apache' : ''}`
   return `reason: ${reason}\n  ${advice}`
 }
 
@@ -131,12 +132,13 @@ function shortestCommand(
   if (kept.length === 1 && violation.kind !== 'error') return ['replay', ...kept]
   const model = models.find(({ name }) => name === request.model)
   if (model === undefined || options.walk || (variant && !runsAllOf(model, variant))) return undefined
-  // A check takes the variant's goals and Apache's protocol by itself.
+  // A check takes the variant's goals by itself, and a flag selects the protocol.
   const { goal = '', without = '' } = request.bounds
   const bounds = flagsBeyond(request.bounds, { ...unflaggedBounds(model, variant), goal, without })
   return [
     'check',
     ...(request.variant === undefined ? [] : ['--variant', request.variant]),
+    ...(isOnApache(request) ? ['--only-apache'] : []),
     ...`--model ${model.name} ${bounds}`.trim().split(' '),
     ...repeat.split(' ').filter((flag) => flag === '--walk' || flag === '--guided'),
   ]

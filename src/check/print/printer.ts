@@ -95,8 +95,8 @@ export class Printer {
         if (plan.format !== 'json') showTotal(plan, soFar, (screen.now() - this.began) / 1000, screen)
         return
       case 'apache':
-        if (apache?.kind !== 'needs repairs') return
-        this.writeModel(apache.broken)
+        if (apache === undefined || (decidedBy !== 'apache' && plan.format !== 'verbose')) return
+        for (const model of apache.models) this.writeModel(model)
         return this.models.flush?.(verdict)
       case 'upgrade':
         if (upgrade) this.writeUpgrade(upgrade)

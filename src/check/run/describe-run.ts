@@ -1,11 +1,13 @@
 /** Replays and saves the counterexamples of a run, so that a printer needs no engine. */
 import { violationsIn } from '../engine/check-result.js'
 import { isModelFile } from '../model/model-options.js'
+import { isOnApache } from '../model/protocol.js'
 import type { CheckPlan } from '../plan/check-plan.js'
 import { withEveryStep } from '../replay/opening.js'
 import type { ModelRun } from '../report/format-brief.js'
 import type { CheckContext, Engine } from './context.js'
 import type { ModelResult } from './evidence.js'
+import { findPreventingRepairs } from './needed-repairs.js'
 import { retrace } from './retrace.js'
 
 /** The files are written before anything is printed, since the terminal may be gone. */
@@ -25,7 +27,9 @@ export async function describeRun(
     ...(all && { counterexample: withEveryStep(path.counterexample) }),
     isInSpec: at >= result.violations.length && at < violationsIn(result).length,
   }))
-  const unsaved = { request, result, additions, violations, kept: [] }
+  const [found] = result.violations
+  const preventedBy = found && isOnApache(found.request) && (await findPreventingRepairs(engine, found))
+  const unsaved = { request, result, additions, violations, kept: [], ...(preventedBy && { preventedBy }) }
   if (out === undefined) return unsaved
   try {
     const kept = violations.map(({ counterexample, trace }) =>

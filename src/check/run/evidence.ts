@@ -1,8 +1,9 @@
 /** What the stages of a check find, and the report that adds the verdict to it. */
+import type { OptionalRepair } from '../../../spec/broadcast/repairs.js'
 import type { CoverageSummary } from '../coverage/coverage.js'
-import type { CheckResult } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import type { ModelRequest } from '../model/counterexample.js'
+import type { CheckPlan } from '../plan/check-plan.js'
 import type { ModelRun } from '../report/format-brief.js'
 import type { ReportedViolation } from '../report/report-page.js'
 import type { UpgradeAdvice } from '../upgrade/upgrade-advice.js'
@@ -34,6 +35,8 @@ export interface ModelResult extends ModelRun {
   readonly kept: readonly string[]
   /** Why the files could not be written. */
   readonly lost?: string
+  /** For a violation on Apache's protocol, the repairs that prevent it. Empty if zoospec's protocol has it too. */
+  readonly preventedBy?: readonly OptionalRepair[]
   /** The coverage at larger bounds. */
   readonly searched?: CoverageSummary | undefined
 }
@@ -48,19 +51,13 @@ export interface MissingReplaces {
   readonly maxStates: number
 }
 
-export interface ApacheRun {
-  readonly request: ModelRequest
-  readonly result: CheckResult
+/** The second pass of a check, on Apache's protocol. */
+export interface ApacheResult {
+  readonly plan: Pick<CheckPlan, 'requests' | 'remaining' | 'changedMachines'>
+  readonly models: readonly ModelResult[]
+  /** For a change that has an effect only on Apache's protocol, the repairs that hide it on zoospec's. */
+  readonly hiddenBy?: readonly OptionalRepair[]
 }
-
-export type ApacheResult =
-  /** No run has a violation. `runs` are those within the variant's own bounds. */
-  | { readonly kind: 'passes'; readonly runs: readonly ApacheRun[] }
-  /** The variant has passed on the spec, but needs these repairs to do so. */
-  | { readonly kind: 'needs repairs'; readonly repairs: readonly string[]; readonly broken: ModelResult }
-  /** The variant has a violation on the spec, and a run without this repair doesn't find it. */
-  | ({ readonly kind: 'caused by repair'; readonly repair: string } & ApacheRun)
-  | { readonly kind: 'not checked'; readonly reason: string }
 
 export interface UpgradeResult {
   readonly verdict: Verdict
@@ -75,9 +72,11 @@ export const hasViolation = ({ result }: Pick<ModelResult, 'result'>): boolean =
 export const decisiveRequest = ({ request, additions }: ModelResult): ModelRequest =>
   additions.ahead?.broken?.request ?? request
 
-/** The results on zoospec's protocol, and then the one on Apache's if it overrides a pass. */
-export const withApacheViolation = ({ models, apache }: Evidence): readonly ModelResult[] =>
-  apache?.kind === 'needs repairs' ? [...models, apache.broken] : models
+/** The results without old servers, on all protocols. */
+export const onAllProtocols = ({ models, apache }: Evidence): readonly ModelResult[] => [
+  ...models,
+  ...(apache?.models ?? []),
+]
 
 /** Whether some run has taken a step that the proof doesn't allow. */
 export const leavesProof = ({ models }: Evidence): boolean =>

@@ -5,7 +5,7 @@ import type { CheckPlan } from '../plan/check-plan.js'
 import { findIgnoredKeys, formatIgnoredKey } from '../variants/ignored-keys.js'
 import { specMachines } from '../variants/spec-machines.js'
 import type { CheckContext } from './context.js'
-import { type Evidence, withApacheViolation } from './evidence.js'
+import { type Evidence, onAllProtocols } from './evidence.js'
 
 /** Warns of ignored keys in a variant's machines or in a user's recipe, and throws an `InputError` for a bound that isn't read. */
 export async function validateInput(
@@ -32,6 +32,6 @@ export function warnOfSlips(
 ): void {
   const file = requests[0]!.variant
   if (variant === undefined || file === undefined) return
-  const { added = [] } = coveredByAll(withApacheViolation(evidence).map(({ result }) => result.covered))
+  const { added = [] } = coveredByAll(onAllProtocols(evidence).map(({ result }) => result.covered))
   for (const slip of host.findSlips(file, variant, added)) emit({ type: 'warning', text: `${file}: ${slip}` })
 }

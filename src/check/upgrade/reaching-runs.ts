@@ -6,6 +6,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { Bounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { defaultsOf, type ModelOption } from '../model/model-options.js'
+import { isOnApache, onApache } from '../model/protocol.js'
 import { fixesLeader, type Rollout } from './rollout.js'
 import { differingMachines } from './unmixed-parts.js'
 import { namesServers, type MixedRequest, withRollout } from './mixed-requests.js'
@@ -112,13 +113,8 @@ export function planReachingRuns(
       return []
     if (fixesLeader(rollout) && name !== 'ensemble' && name !== 'answers') return []
     const kept = Object.fromEntries(fixed.filter(([bound]) => bound in model.bounds))
-    return [
-      {
-        request: { ...main, model: name, bounds: { ...defaultsOf(model), ...bounds, ...kept } },
-        limits,
-        isOwn: false,
-      },
-    ]
+    const request = { ...main, model: name, bounds: { ...defaultsOf(model), ...bounds, ...kept } }
+    return [{ request: (isOnApache(main) && onApache(request, models)) || request, limits, isOwn: false }]
   })
   return [...own.map((request) => ({ request, limits: firstStates, isOwn: true })), ...further].map((run) => {
     const { bounds, ...request } = withRollout(run.request, rollout)

@@ -3,6 +3,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { ModelRequest, Violation } from '../model/counterexample.js'
+import { isOnApache } from '../model/protocol.js'
 import { findOwnRequests } from './replicated-parts.js'
 import { formatOrder, type Order, type Rollout } from './rollout.js'
 import {
@@ -48,11 +49,12 @@ export type FindObjection = (
 export const formatAdvice = ({ verdict, says }: UpgradeAdvice): string => `${verdict}: ${says}`
 
 /** `ensemble with servers 2, epochs 1`. Bounds that are off, and those that exclude no behaviour, are left out. */
-export function formatPlace({ model, bounds }: ModelRequest): string {
+export function formatPlace(request: ModelRequest): string {
+  const { model, bounds } = request
   const shown = Object.entries(bounds).filter(
-    ([name, value]) => value && !['upgrade', 'symmetry', 'partial'].includes(name),
+    ([name, value]) => value && !['upgrade', 'symmetry', 'partial', 'without'].includes(name),
   )
-  return `${model} with ${shown.map(([name, value]) => (value === true ? name : `${name} ${value}`)).join(', ')}`
+  return `${model} with ${shown.map(([name, value]) => (value === true ? name : `${name} ${value}`)).join(', ')}${isOnApache(request) ? ", on Apache's protocol" : ''}`
 }
 
 /** A clause with the violated rule and the bounds. */

@@ -36,6 +36,9 @@ const own = {
   'no-apache': flag.toggle(
     "check a change of the broadcast only on zoospec's protocol, and skip the run on Apache's",
   ),
+  'only-apache': flag.toggle(
+    "check a change of the broadcast only on Apache's protocol, and skip the run on zoospec's",
+  ),
   proof: flag.toggle(
     'exit with 3 unless the protocol that zoospec prove has proved safe allows every explored step, also at larger bounds',
   ),

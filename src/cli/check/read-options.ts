@@ -47,6 +47,7 @@ export function readOptions(flags: CheckFlags, models: readonly ModelOption[]): 
     boundsList: flags.bounds,
     noBeyond: flags['no-beyond'],
     noApache: flags['no-apache'],
+    onlyApache: flags['only-apache'],
     raiseBounds: flags['raise-bounds'],
     maxViolations: flags['max-violations'],
     maxMemory: flags['max-memory'],

@@ -26,8 +26,14 @@ function run(
   }
 }
 
-const passes: ApacheResult = { kind: 'passes', runs: [] }
-const needsRepairs: ApacheResult = { kind: 'needs repairs', repairs: [], broken: run('violated') }
+/** The second pass, of one model. */
+const onApache = (...models: ModelResult[]): ApacheResult => ({
+  plan: { requests: [requestOf('again')], remaining: [], changedMachines: [['leader']] },
+  models,
+})
+const passes = onApache(run('holds'))
+const needsRepairs = onApache(run('violated'))
+const hasKnownBug = { ...run('unfinished'), result: { ...run('unfinished').result, inSpec: [] } }
 const mixed = (verdict: Verdict) => ({
   verdict,
   advice: { verdict: 'not known', says: '' } as const,
@@ -39,7 +45,6 @@ interface Case extends Evidence {
   readonly changed?: readonly (readonly string[])[]
   readonly remaining?: readonly string[]
   readonly proof?: boolean
-  readonly isInterrupted?: boolean
 }
 
 const holds = [run('holds')]
@@ -80,18 +85,26 @@ const table: readonly (readonly [title: string, given: Case, decision: string])[
     { models: [run('violated')], remaining: ['answers'] },
     'violated 1 models',
   ],
-  ['an interruption after the last run', { models: holds, isInterrupted: true }, 'holds 0 models'],
   ["Apache's protocol passes too", { models: holds, apache: passes }, 'holds 0 models'],
   ["Apache's protocol is violated", { models: holds, apache: needsRepairs }, 'violated 1 apache'],
+  ["Apache's protocol has no result", { models: holds, apache: onApache() }, 'unfinished 3 apache again'],
   [
-    "the run on Apache's protocol is interrupted",
-    { models: holds, apache: passes, isInterrupted: true },
+    "a run on Apache's protocol ends early",
+    { models: [run('not exercised'), run('holds')], apache: onApache(run('unfinished')) },
     'unfinished 3 apache',
   ],
+  ['unchanged Apache violates a rule', { models: holds, apache: onApache(hasKnownBug) }, 'holds 0 models'],
+  ['an effect only on Apache', { models: [run('not exercised')], apache: passes }, 'holds 0 apache'],
+  ['an effect only on zoospec', { models: holds, apache: onApache(run('not exercised')) }, 'holds 0 models'],
   [
-    'an interruption keeps a violation',
-    { models: [run('violated')], apache: passes, isInterrupted: true },
-    'violated 1 models',
+    'no effect on either protocol',
+    { models: [run('not exercised')], apache: onApache(run('not exercised')) },
+    'not exercised 3 models',
+  ],
+  [
+    'Apache exercises only one of two machines',
+    { models: [run('not exercised'), run('not exercised')], changed: [election, leader], apache: passes },
+    'not exercised 3 models',
   ],
   ['a mix is violated', { models: holds, apache: passes, upgrade: mixed('violated') }, 'violated 1 upgrade'],
   [
@@ -118,12 +131,7 @@ const table: readonly (readonly [title: string, given: Case, decision: string])[
 
 for (const [title, given, expected] of table)
   test(`the verdict of a check: ${title}`, (t) => {
-    const {
-      changed = given.models.map(() => leader),
-      remaining = [],
-      proof = false,
-      isInterrupted = false,
-    } = given
+    const { changed = given.models.map(() => leader), remaining = [], proof = false } = given
     const plan = {
       requests: changed.map((_, at) => requestOf(`model-${at}`)),
       changedMachines: changed,
@@ -131,6 +139,6 @@ for (const [title, given, expected] of table)
       variant: {} as Variant,
       proof,
     }
-    const { verdict, exitCode, decidedBy, missing } = decideVerdict(plan, given, isInterrupted)
+    const { verdict, exitCode, decidedBy, missing } = decideVerdict(plan, given)
     t.is([verdict, exitCode, decidedBy, ...missing].join(' '), expected)
   })

@@ -11,6 +11,7 @@ import { zab } from '../../../../spec/proof/zab-lemmas.js'
 import type { Progress } from '../../engine/check-result.js'
 import type { CompleteRun } from '../../larger-bounds/probe.js'
 import { changedMachines } from '../../model/model-options.js'
+import { isOnApache } from '../../model/protocol.js'
 import type { CheckPlan } from '../../plan/check-plan.js'
 import { headlineOf } from '../../proof/format-proof.js'
 import { hasComparedModel, refinements, type ProofComparison } from '../../proof/within-proof.js'
@@ -45,6 +46,7 @@ export async function proofOf(
   context: CheckContext,
   known: ProofComparison | undefined,
 ): Promise<ProofComparison | undefined> {
+  if (isOnApache(run.request)) return undefined
   const found = await compareWithProof(run, plan, context, known)
   const changes = listChanges(zab, changedProtocol(zab, ownProofOf(run, plan)))
   return found && changes.length > 0 ? { ...found, changes } : found
@@ -78,7 +80,7 @@ function isComparable(run: CompleteRun, plan: CheckPlan): boolean {
   const { model, bounds } = run.request
   const isWanted =
     changesProof(run, plan) || plan.proof || (plan.variant === undefined && model === 'ensemble')
-  return refinements.has(model) && isWanted && !('goal' in bounds)
+  return refinements.has(model) && isWanted && !('goal' in bounds) && !isOnApache(run.request)
 }
 
 /** Why a run can't be compared with the proof. */

@@ -3,7 +3,8 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Verdict } from '../../engine/verdict.js'
 import type { ModelRequest } from '../../model/counterexample.js'
 import { changedMachines, ownChecks } from '../../model/model-options.js'
-import type { CheckPlan } from '../../plan/check-plan.js'
+import { isOnApache } from '../../model/protocol.js'
+import { type CheckPlan, planOnApache } from '../../plan/check-plan.js'
 import { describeRequest } from '../../report/bounds-in-words.js'
 import { rulesOfOneOrder } from '../../upgrade/mixed-checks.js'
 import {
@@ -36,12 +37,17 @@ const aboutPackets =
 
 type CheckedUpgrade = Omit<UpgradeResult, 'runs'>
 
-/** Explores every mix. The run that decides gets the summary and the counterexample. */
+/** Explores every mix on each protocol of the plan, so that the advice holds for all of them. The run that decides gets the summary and the counterexample. */
 export async function checkUpgrade(plan: CheckPlan, context: CheckContext): Promise<UpgradeResult> {
   const { engine: on, host, signal, emit } = context
   const variant = plan.variant!
   const { replicas } = plan.upgrade!
   const requests = changedMachines(variant).length === 0 ? [] : mixableIn(plan, on)
+  const second = planOnApache(plan, on.models)
+  const byProtocol =
+    requests.length === 0
+      ? []
+      : [requests, second ? mixableIn(second, on) : []].filter(({ length }) => length > 0)
   const models = on.models.filter(({ name }) => requests.some(({ model }) => model === name))
   const unmixed = findUnmixedMachines(variant, [...models, replicasOption])
   const open = (says: string, verdict: Verdict = 'unfinished'): CheckedUpgrade => ({
@@ -64,7 +70,7 @@ export async function checkUpgrade(plan: CheckPlan, context: CheckContext): Prom
     ...onTree.map((mixed) =>
       mixed === repaired?.mixed ? { ...mixed, request: withoutRepairedFailure(mixed.request) } : mixed,
     ),
-    ...(requests.length === 0 ? [] : planMixedRequests(requests, models, variant, plan.upgrade!)),
+    ...byProtocol.flatMap((own) => planMixedRequests(own, models, variant, plan.upgrade!)),
   ]
   const broken = await find(mixedRequests, true)
   const everyMix = done.filter(({ request }) => request.bounds['upgrade'] === true)
@@ -81,7 +87,9 @@ export async function checkUpgrade(plan: CheckPlan, context: CheckContext): Prom
       on: besideSpec(on),
       host,
       file: plan.requests[0]!.variant!,
-      runs: planReachingRuns(variant, requests, advice.rollout ?? true, plan.upgrade!.flagged, on.models),
+      runs: byProtocol.flatMap((own) =>
+        planReachingRuns(variant, own, advice.rollout ?? true, plan.upgrade!.flagged, on.models),
+      ),
       // A server of the model `replicas` can't tell the other's version, so its code is the same in each mix.
       earlier: done
         .filter(
@@ -123,6 +131,7 @@ export async function checkUpgrade(plan: CheckPlan, context: CheckContext): Prom
     if (result.verdict !== 'holds') return open(formatHarm(decisive), result.verdict)
     const largest = everyMix
       .filter((run) => run.result.verdict === 'holds' && run.request.model === decisive.request.model)
+      .filter((run) => isOnApache(run.request) === isOnApache(decisive.request))
       .reduce((a, b) => (b.result.distinct > a.result.distinct ? b : a))
     const restarts = requests.length === 0 || mixedRequests.some(({ request }) => request.bounds['crashes'])
     const says = `every mix holds in ${formatPlace(largest.request)}, and no other run found a violation${restarts ? ', also after a rollback' : ', but no server restarts in these bounds'}${formatRefused(variant)}`

@@ -45,7 +45,8 @@ export async function reachChanges(
 
   for (const { mixed, request, limits, isOwn } of runs) {
     // A machine's transitions are known only once a model has run it, so none of the variant's own runs is skipped.
-    if (signal.aborted || (!isOwn && assess().kind === 'complete')) break
+    if (signal.aborted) break
+    if (!isOwn && assess().kind === 'complete') continue
     onRun(request)
     const options = { ...oneThread, ...limits }
     const result = await on.runCheck(request, options, () => {}, signal)

@@ -115,7 +115,7 @@ const unfinished: CheckResult = {
 }
 
 /** A probe that ends at its limit has found nothing. One that meets a violation of the unchanged spec stays unfinished. */
-export function resultOf({ result, broken, complete, covered, states }: ProbeResult): CheckResult {
+function resultOf({ result, broken, complete, covered, states }: ProbeResult): CheckResult {
   const violations = broken ? [broken] : []
   const verdict = broken || complete ? verdictOf(violations, complete, covered) : 'found nothing'
   if (result !== undefined) return result.inSpec ? result : { ...result, verdict }
