@@ -77,6 +77,15 @@ test.serial('a change that changes nothing is not exercised', async (t) => {
   t.regex(text, /random walks at these bounds show no difference either/)
 })
 
+test.serial('a change that reorders the actions of a step is told that they are atomic', async (t) => {
+  const actions = "['loseOldest', 'catchUpWithLog', 'closeConnection']"
+  const change = `patch({ states: { broadcast: { on: { DISK_ERROR: { guard: 'hasToLog', target: 'left', actions: ${actions} } } } } })`
+  const flags = '--model ensemble --servers 2 --epochs 1 --crashes 0 --errors 1 --no-beyond'.split(' ')
+  const { code, text } = await run('--variant', variantOf(t, change, 'follower'), ...flags)
+  t.is(code, 3)
+  t.regex(text, /reason: .* which are atomic\n {2}add a state between these actions/)
+})
+
 test.serial('a change that holds at its bounds and breaks at larger ones is violated', async (t) => {
   t.timeout(900_000)
   const change = exampleFile('promise-first')

@@ -21,7 +21,7 @@ import {
   onAllProtocols,
 } from '../run/evidence.js'
 import { formatAdvice, type UpgradeAdvice } from '../upgrade/upgrade-advice.js'
-import { findCause } from '../variants/unexercised-cause.js'
+import { findCause, onlyReorders } from '../variants/unexercised-cause.js'
 import { unflaggedBounds } from '../variants/unflagged-bounds.js'
 import { formatProtocol } from './format-apache.js'
 import type { Screen } from './screen.js'
@@ -111,7 +111,10 @@ function formatReason(
   const near = checked.find(({ additions }) => additions.exercise)
   const { request } = checked.find(({ result }) => result.verdict === 'not exercised')!
   const model = models.find(({ name }) => name === request.model)
-  const reason = findCause(variant, coveredByAll(checked.map(({ result }) => result.covered)), request, model)
+  const covered = coveredByAll(checked.map(({ result }) => result.covered))
+  const reason = findCause(variant, covered, request, model)
+  if (near === undefined && onlyReorders(variant, covered))
+    return `reason: ${reason}\n  add a state between these actions, so that a crash or another server can see their order`
   const advice =
     near === undefined
       ? 'it may need larger bounds, or features that no model combines: see "Limits" in spec/variants/README.md'
