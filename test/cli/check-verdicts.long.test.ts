@@ -86,6 +86,26 @@ test.serial('a change that reorders the actions of a step is told that they are 
   t.regex(text, /reason: .* which are atomic\n {2}add a state between these actions/)
 })
 
+test.serial(
+  'a changed transition that no model can take is not exercised, even if the rest has run',
+  async (t) => {
+    const flags = '--model ensemble --epochs 1 --crashes 0 --no-beyond'.split(' ')
+    for (const event of ['PING', 'REVALIDATE']) {
+      const file = temporaryFile(
+        t,
+        'change.mjs',
+        `import { chain, patch } from 'zoospec/variant'
+      import { variant as batched } from ${JSON.stringify(new URL('../../../docs/examples/batched-acks.ts', import.meta.url).href)}
+      const closing = patch({ states: { broadcast: { on: { ${event}: { actions: 'closeConnection' } } } } })
+      export const variant = { ...batched, machines: { ...batched.machines, follower: chain(batched.machines.follower, closing) } }`,
+      )
+      const { code, text } = await run('--variant', file, ...flags)
+      t.is(code, 3)
+      t.regex(text, new RegExp(`reason: follower broadcast: ${event}.*no model sends ${event}`))
+    }
+  },
+)
+
 test.serial('a change that holds at its bounds and breaks at larger ones is violated', async (t) => {
   t.timeout(900_000)
   const change = exampleFile('promise-first')

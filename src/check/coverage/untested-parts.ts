@@ -7,6 +7,9 @@ import { formatTransition } from './format-transition.js'
  */
 const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches', 'watchLife']
 
+/** Real servers send these packets because of timers and sessions, which the models of ensembles lack. */
+export const neverSent = ['PING', 'REVALIDATE']
+
 /** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
 export const isExercised = (summary: CoverageSummary): boolean =>
   summary.exercised !== false && findUntested(summary).length === 0
@@ -15,6 +18,7 @@ export const isExercised = (summary: CoverageSummary): boolean =>
 export const findUntested = (summary: CoverageSummary): readonly string[] => [
   ...inRequests(summary),
   ...inMachines(summary),
+  ...onUnsentPackets(summary),
 ]
 
 /** Why runs with this coverage have not exercised a variant. */
@@ -53,6 +57,20 @@ function inMachines({ transitions, exercised }: CoverageSummary): readonly strin
     const isIdle = own.some(({ change }) => change !== undefined) && !own.some(({ differs }) => differs)
     return isHidden && isIdle ? [`${id}: no step of this machine differs from the spec`] : []
   })
+}
+
+/** No bounds can reach these transitions, unless the variant sends the packet itself. */
+export function onUnsentPackets({ transitions }: CoverageSummary): readonly string[] {
+  const ofRoles = transitions.filter(({ machine }) => machine === 'leader' || machine === 'follower')
+  const isSent = (event: string) => ofRoles.some((each) => each.event === event && each.taken > 0)
+  // A state that is renamed or split keeps its behaviour, although its transitions are gone and new.
+  const isChanged = ({ change, isOriginal, machine, source }: TransitionCount): boolean =>
+    change === 'gone'
+      ? ofRoles.some((each) => each.machine === machine && each.source === source && each.change !== 'gone')
+      : change === 'changed' || isOriginal === true
+  return ofRoles
+    .filter((each) => neverSent.includes(each.event) && !isSent(each.event) && isChanged(each))
+    .map((each) => `${formatTransition(each)}: no model sends ${each.event}`)
 }
 
 function explain({ source, event, guard }: TransitionCount, all: readonly TransitionCount[]): string {

@@ -5,6 +5,7 @@ import { joinWords } from '../../base/text/join-words.js'
 import { commandWord } from '../../base/text/shell-word.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import { coveredByAll } from '../coverage/coverage.js'
+import { onUnsentPackets } from '../coverage/untested-parts.js'
 import type { Verdict } from '../engine/verdict.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 import { type ModelOption, runsAllOf } from '../model/model-options.js'
@@ -113,6 +114,8 @@ function formatReason(
   const model = models.find(({ name }) => name === request.model)
   const covered = coveredByAll(checked.map(({ result }) => result.covered))
   const reason = findCause(variant, covered, request, model)
+  if (onUnsentPackets(covered).length > 0)
+    return `reason: ${reason}\n  larger bounds can't help: see "Limits" in spec/variants/README.md`
   if (near === undefined && onlyReorders(variant, covered))
     return `reason: ${reason}\n  add a state between these actions, so that a crash or another server can see their order`
   const advice =

@@ -1,6 +1,7 @@
 /** Formats transition coverage for the model checker's summary: the transitions that a user has changed, or those never taken. */
 import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
+import { neverSent } from '../coverage/untested-parts.js'
 import { amount } from '../../base/text/format-numbers.js'
 
 /** The most transitions that are named. */
@@ -24,9 +25,6 @@ export function formatCovered({ transitions, exercised }: CoverageSummary): read
 }
 
 const serverMachines = ['server', 'leader', 'follower', 'answers']
-
-/** Real servers send these packets because of timers and sessions, which the models of ensembles lack. */
-const neverSent = ['PING', 'REVALIDATE']
 
 /** Names the events that a variant may have waited for in vain, because no model causes them. */
 export function formatMissingEvents({ transitions }: CoverageSummary): string | undefined {
