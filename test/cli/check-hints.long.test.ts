@@ -176,3 +176,26 @@ test('the list of missing entries comes with a violation that they would not exc
   const { text } = await run(withGuards(t, 'hasNoChildren: () => true'), smallTree)
   t.regex(text, /still violates TREE-12/)
 })
+
+test('the list of missing entries has the rule of each notification that the variant withholds', async (t) => {
+  const file = temporaryFile(
+    t,
+    'silent.mjs',
+    `import { named } from 'zoospec/spec/notation/named'
+      import { serveWrite } from 'zoospec/spec/service/serve-requests'
+      import { standardSubmodels } from 'zoospec/spec/service/standard-service'
+      import { provide } from 'zoospec/variant'
+      const quietly = named().does((before, event) => {
+        const after = serveWrite(before, event, standardSubmodels)
+        const others = after.outputs.filter(({ type }) => type !== 'notification')
+        return after.outputs.length - others.length > 1 ? { ...after, outputs: others } : after
+      })
+      const machines = { service: provide({ actions: { serveWrite: quietly } }) }
+      export const variant = { id: 'silent', title: 'no step notifies twice', forbidden: [], bounds: {}, machines }`,
+  )
+  const flags = '--model service --requests 1 --no-beyond'
+  const { text } = await run(file, flags)
+  const [, list = ''] = /add replaces: (\[[^\]]*,[^\]]*\])/.exec(text) ?? []
+  t.regex(list, /'WATCHER-30', .*'WATCHER-32', 'WATCHER-33'/)
+  t.notRegex(text, /still violates WATCHER-3[0-3]/)
+})

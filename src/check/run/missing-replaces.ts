@@ -3,6 +3,7 @@ import { oneThread } from '../engine/engine-options.js'
 import type { ModelRequest, Violation } from '../model/counterexample.js'
 import { defaultsOf } from '../model/model-options.js'
 import { hintedRule } from '../models/replaced-rules.js'
+import { notifyingRules } from '../models/service/notifications.js'
 import type { CheckPlan } from '../plan/check-plan.js'
 import { besideSpec } from './beside-spec.js'
 import type { CheckContext } from './context.js'
@@ -10,6 +11,10 @@ import { decisiveRequest, type MissingReplaces, type ModelResult } from './evide
 
 /** The verdict is known already, so these runs must stay short. */
 const options = { ...oneThread, states: 20_000 }
+
+/** The rule that `replaces` must list if this violation is a difference that the author means. */
+const changedRule = ({ rule, found }: Violation): string | undefined =>
+  hintedRule(found) ?? (notifyingRules.includes(rule) ? rule : undefined)
 
 /**
  * Checks the models again as if the hinted rules were replaced, until no further hint appears.
@@ -24,7 +29,7 @@ export async function findMissingReplaces(
   if (plan.format === 'json' || plan.isShared) return undefined
   const violated = models.filter(({ result }) => result.verdict === 'violated')
   const found = violated.flatMap(({ result }) => result.violations)
-  const rules = new Set(found.flatMap(({ violation }) => hintedRule(violation.found) ?? []))
+  const rules = new Set(found.flatMap(({ violation }) => changedRule(violation) ?? []))
   if (rules.size === 0) return undefined
 
   const unfinished = new Set<string>()
@@ -37,7 +42,7 @@ export async function findMissingReplaces(
       const { violations, exhausted } = await besideSpec(on).runCheck(assumed, options, () => {}, signal)
       const violation = violations[0]?.violation
       if (violation === undefined && !exhausted) unfinished.add(model)
-      const rule = violation && hintedRule(violation.found)
+      const rule = violation && changedRule(violation)
       if (rule === undefined || rules.has(rule)) return violation
       rules.add(rule)
     }
@@ -52,7 +57,7 @@ export async function findMissingReplaces(
   }
   if (rules.size === 1 && remaining.size + unfinished.size === 0) return undefined
   return {
-    rules: [...rules],
+    rules: [...rules].toSorted(),
     stillViolated: [...remaining],
     unfinished: [...unfinished],
     maxStates: options.states,

@@ -29,6 +29,9 @@ const missedReadable = statement(
   'setWatches notifies only about znodes that the client may read',
 )
 
+/** These statements only repeat what their rules say, so a variant that withholds a notification on purpose replaces them. */
+export const notifyingRules: readonly string[] = Object.values(notified).map(({ rule }) => rule)
+
 export const watchStatements = [...Object.values(notified), caused, once, usedUp, readable, missedReadable]
 
 const changeTypes: Readonly<Record<number, Change['type']>> = {
