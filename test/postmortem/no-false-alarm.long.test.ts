@@ -1,13 +1,18 @@
 /** Ensembles with faults and without bugs are never called faulty, whenever they are copied. `CLEAN_ENSEMBLES=n` takes n seeds. */
 // runner: computes
+import { readFileSync } from 'node:fs'
+import { deserialize } from 'node:v8'
+import { brotliDecompressSync } from 'node:zlib'
 import test from 'ava'
 import { postmortem } from '../../src/postmortem/postmortem.js'
+import type { ServerLog } from '../../src/postmortem/server-logs/server-log.js'
 import type { Txn } from '../../src/core/tree/txn.js'
 import { counterOf, epochOf } from '../../src/core/tree/zxid.js'
 import { readLog } from '../../src/server/storage/log/log-reader.js'
 import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
 import { firstSeed, isNight } from '../support/runs.js'
+import { diskOf } from './operated-ensemble.js'
 import { copiesOf, type Copy } from './simulated-copies.js'
 
 const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
@@ -120,23 +125,34 @@ test('BROADCAST-61: committed writes that TRUNC had cut are no finding after a S
   }
 })
 
-test('only a change that a purged transaction may have undone gets no verdict', async (t) => {
-  for await (const copy of copiesOf(drawSchedule(688_528, sizes[0]!, faults[0]))) {
-    if (!copy.isHealed) continue
-    const { verdict, causes } = postmortem(copy.files, {
-      compression: noCompression,
-      progress: () => {},
-    }).report
-    t.is(verdict, 'unknown')
-    t.true(isUndecidable(causes, copy))
-    t.false(
-      isUndecidable([...causes, copy.committed.at(-1)!.header], copy),
-      'the purge excuses no later write',
-    )
-    const logged = readLoggedZxids(copy)
-    const committed = copy.committed.filter(
-      ({ header }) => logged.has(header.zxid) || header.zxid <= causes[0]!.zxid,
-    )
-    t.false(isUndecidable(causes, { ...copy, committed }), 'the same report has no excuse without the purge')
+/** The healed copy of a rare run. It is stored, because any change of the servers' timing makes a seed draw another run. */
+function loadCopy(file: string): Copy {
+  const { servers, committed } = deserialize(brotliDecompressSync(readFileSync(file))) as {
+    readonly servers: readonly { readonly files: Map<string, Buffer>; readonly log: ServerLog }[]
+    readonly committed: Copy['committed']
   }
+  const folders = { snapshots: '/data/version-2', logs: '/data/version-2' }
+  const files = servers.map(({ files: own, log }, at) => ({
+    name: String(at + 1),
+    disk: diskOf(own),
+    log,
+    ...folders,
+  }))
+  return { files, committed, isHealed: true }
+}
+
+test('only a change that a purged transaction may have undone gets no verdict', (t) => {
+  const copy = loadCopy('test/postmortem/rare-incidents/purged-change.v8.br')
+  const { verdict, causes } = postmortem(copy.files, {
+    compression: noCompression,
+    progress: () => {},
+  }).report
+  t.is(verdict, 'unknown')
+  t.true(isUndecidable(causes, copy))
+  t.false(isUndecidable([...causes, copy.committed.at(-1)!.header], copy), 'the purge excuses no later write')
+  const logged = readLoggedZxids(copy)
+  const committed = copy.committed.filter(
+    ({ header }) => logged.has(header.zxid) || header.zxid <= causes[0]!.zxid,
+  )
+  t.false(isUndecidable(causes, { ...copy, committed }), 'the same report has no excuse without the purge')
 })

@@ -77,11 +77,11 @@ export class Machine {
     if (this.process !== undefined) return
     this.failure = undefined
     if (this.ensemble.isCareless) this.declareNew()
-    // An operator confirms the start of a server that has lost its logs (HISTORY-21). Without its history, it also follows any
-    // leader, as Apache's servers do.
+    // Without its history, a server starts on any files, and follows any leader, as Apache's servers do.
     for (const name of ['history', 'committed'])
       this.stopped.files.delete(`${this.folders.snapshots}/${name}`)
     const disk = (this.disk = diskOf(this.stopped.files))
+    disk.makeFolder(this.folders.logs)
     const { config, ensemble } = readConfig(this.configuration, 'zoo.cfg')
     const { network, random, ahead } = this.ensemble
     const settings = { ...config, purgeInterval: 1 / 1800 }
@@ -183,7 +183,7 @@ export class Machine {
   }
 }
 
-function diskOf(files: Image['files']): SimulatedDisk {
+export function diskOf(files: Image['files']): SimulatedDisk {
   const disk = new SimulatedDisk()
   for (const [path, bytes] of files) {
     disk.makeFolder(path.slice(0, path.lastIndexOf('/')))

@@ -11,11 +11,11 @@ import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensembl
 const syncTimeout = 2000
 
 /** @param keys settings of the servers that the checks don't know of */
-async function start(keys = {}) {
+async function start(keys = {}, observers = 0) {
   const ensemble = new SimulatedEnsemble({
     seed: 1,
     servers: 3,
-    observers: 0,
+    observers,
     clients: 0,
     duration: 0,
     faults: [],
@@ -43,11 +43,12 @@ for (const [mode, silent] of Object.entries({ following: 'leader', leading: 'quo
     t.regex(violation!.message, new RegExp(`heard from no ${silent}`))
   })
 
-test('SERVICE-27: a follower on a slow link serves reads that are older than syncLimit, and then catches up', async (t) => {
-  const { ensemble, pass, find } = await start()
-  const [leader, follower] = [find('leading'), find('following')]
+// A follower can't lag as far, because its leader disconnects it when an ACK is late (BROADCAST-69).
+test('SERVICE-27: an observer on a slow link serves reads that are older than syncLimit, and then catches up', async (t) => {
+  const { ensemble, pass, find } = await start({}, 1)
+  const [leader, observer] = [find('leading'), find('observing')]
   let reader!: Client
-  void ensemble.network.of('client').connect({ host: follower.host, port: clientPort }, 1000, (link) => {
+  void ensemble.network.of('client').connect({ host: observer.host, port: clientPort }, 1000, (link) => {
     reader = new Client(link)
     return { received: (bytes) => reader.received(bytes), drained: () => {}, ended: () => reader.ended() }
   })
@@ -55,7 +56,7 @@ test('SERVICE-27: a follower on a slow link serves reads that are older than syn
   await Promise.all([reader.greet({ timeOut: 10_000 }), pass(500)])
   applyFault(ensemble, {
     type: 'thinLink',
-    sid: Number(follower.sid),
+    sid: Number(observer.sid),
     direction: 'in',
     rate: 600,
     for: 4 * syncTimeout,
@@ -66,10 +67,10 @@ test('SERVICE-27: a follower on a slow link serves reads that are older than syn
   const committed = leader.server!.tree.lastProcessedZxid
   await pass(2 * syncTimeout)
   const [reply] = await Promise.all([reader.request({ op: 'exists', path: '/', watch: false }), pass(100)])
-  t.is(follower.server!.mode, 'following')
+  t.is(observer.server!.mode, 'observing')
   t.is(reply.err, 0)
   t.true(reply.zxid < committed)
-  t.throws(() => compareTrees(ensemble), { message: new RegExp(`^server ${follower.sid} ends with`) })
+  t.throws(() => compareTrees(ensemble), { message: new RegExp(`^server ${observer.sid} ends with`) })
   await pass(8 * syncTimeout)
   t.notThrows(() => compareTrees(ensemble))
   t.is(ensemble.violation, undefined)

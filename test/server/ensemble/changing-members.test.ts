@@ -5,6 +5,7 @@ import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { ChangingMembers, line, threeMembers } from '../../support/changing-members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { create } from '../../support/requests.js'
+import { hostOf } from '../../support/simulation/simulated-machines.js'
 
 test('RECONFIGURATION-23: a fourth server joins, and then votes', async (t) => {
   const members = await threeMembers()
@@ -133,6 +134,7 @@ test('RECONFIGURATION-42: the next leader completes a change whose leader crashe
     [1, 2, 3, 4].map((sid) => line(sid)),
   )
   await members.until('4 follows', () => members.server(4).mode === 'following')
+  for (const sid of [1, 2, 4]) members.network.cut(hostOf(sid), hostOf(3))
   client.request(reconfigOf({ joiningServers: line(4) })).catch(() => {})
   const { kept } = members.member(1)
   await members.until('1 has it on disk', () => kept.pending?.version === 0x1_0000_0002n)

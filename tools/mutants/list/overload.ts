@@ -9,6 +9,8 @@ export interface OverloadMutant extends Mutant {
 
 /** Seeds whose `jute.maxbuffer` is half of the unit of limits, the unit, and four times the unit. The last one also has slow disks. */
 const seeds = { shortFrames: 7, usual: 1, longFrames: 62 }
+/** With this seed, the paused leader checks its timeouts before it reads what has arrived meanwhile. */
+const tickAfterPause = 3
 const span = 8000
 const sids = [1, 2, 3]
 
@@ -151,7 +153,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'heardUntil ?? this.context.now()',
     replace: 'this.context.now()',
     rules: ['WIRE-86', 'SESSION-31'],
-    schedule: schedule(seeds.usual, abusive('idle'), pause, [], [], [], [], pause),
+    schedule: schedule(tickAfterPause, abusive('idle'), pause, [], [], [], [], pause),
   },
 ]
 
