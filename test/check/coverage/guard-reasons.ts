@@ -94,6 +94,11 @@ export const guardReasons: Readonly<Record<string, readonly string[]>> = {
   'no model has a server with an empty disk': [
     'election/looking.NOTIFICATION#2 disprovesNewEnsemble: never true',
   ],
+  "only operators' procedures run it, and procedures.test.ts shows that it decides a verdict": [
+    'history/stopped.START#1 reachesMark: never evaluated',
+    'history/looking.OFFER#1 lacksMark: never evaluated',
+    'history/looking.OFFER#2 hasDiverged: never evaluated',
+  ],
   'a member learns of the loss of its znode first, by ENDED or DELETED': [
     'membership/changing.looking.ZNODE#1 isOwn: never false',
   ],
