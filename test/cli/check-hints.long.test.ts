@@ -197,5 +197,5 @@ test('the list of missing entries has the rule of each notification that the var
   const { text } = await run(file, flags)
   const [, list = ''] = /add replaces: (\[[^\]]*,[^\]]*\])/.exec(text) ?? []
   t.regex(list, /'WATCHER-30', .*'WATCHER-32', 'WATCHER-33'/)
-  t.notRegex(text, /still violates WATCHER-3[0-3]/)
+  t.notRegex(text, /still violates (WATCHER-30|WATCHER-31|WATCHER-32|WATCHER-33)/)
 })
