@@ -11,6 +11,7 @@ import type { ServerCore } from '../../src/server/core.js'
 import type { Server } from '../../src/server/server.js'
 import { foldersOf } from '../../src/server/storage/folders.js'
 import { sorted } from '../../src/server/storage/names.js'
+import { historyFileNames } from '../../src/server/storage/stored-history.js'
 import { configFile } from '../../src/simulate/ensemble/config-file.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
 import { hostOf, SimulatedMachines } from '../support/simulation/simulated-machines.js'
@@ -78,8 +79,7 @@ export class Machine {
     this.failure = undefined
     if (this.ensemble.isCareless) this.declareNew()
     // Without its history, a server starts on any files, and follows any leader, as Apache's servers do.
-    for (const name of ['history', 'committed'])
-      this.stopped.files.delete(`${this.folders.snapshots}/${name}`)
+    for (const name of historyFileNames) this.stopped.files.delete(`${this.folders.snapshots}/${name}`)
     const disk = (this.disk = diskOf(this.stopped.files))
     disk.makeFolder(this.folders.logs)
     const { config, ensemble } = readConfig(this.configuration, 'zoo.cfg')

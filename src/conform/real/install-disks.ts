@@ -12,6 +12,7 @@ import { foldersOf } from '../../server/storage/folders.js'
 import { leaveFiles } from '../../server/storage/left-files.js'
 import { zxidOf } from '../../server/storage/names.js'
 import { type RecoveryResult, recover } from '../../server/storage/recovery.js'
+import { historyFileNames } from '../../server/storage/stored-history.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { makeZxid } from '../../core/tree/zxid.js'
 import { UnusableTarget } from '../io/unusable-target.js'
@@ -62,6 +63,8 @@ export function installDisks(
         if (zxidOf('log', name) !== undefined || zxidOf('snapshot', name) !== undefined)
           disk.remove(inFolder(folder, name))
     }
+    for (const name of disk.list(folder))
+      if (historyFileNames.includes(name)) disk.remove(inFolder(folder, name))
     leaveFiles(disk, folder, {
       acceptedEpoch: acceptedEpoch + epochsAhead,
       currentEpoch: currentEpoch + epochsAhead,

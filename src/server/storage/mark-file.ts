@@ -13,7 +13,7 @@ import { StorageError } from './errors.js'
 import { describeMovingAway, type Folders } from './folders.js'
 import { namesIn } from './named-folder.js'
 
-const name = 'committed'
+export const markName = 'committed'
 /** A quiet server saves each change at once, and a busy one saves its mark only this often in a second. */
 const savesPerSecond = 5
 
@@ -31,8 +31,8 @@ export class MarkFile {
     private readonly disk: Disk,
     private readonly folders: Folders,
   ) {
-    this.path = inFolder(folders.snapshots, name)
-    const text = namesIn(disk, folders.snapshots)?.includes(name) ? decodeText(disk.read(this.path)) : ''
+    this.path = inFolder(folders.snapshots, markName)
+    const text = namesIn(disk, folders.snapshots)?.includes(markName) ? decodeText(disk.read(this.path)) : ''
     const found = /^([\da-f]{1,16}) ([\da-f]{1,16}) ([\da-f]{1,16})\r?\n$/.exec(text)
     const [origin, term, zxid] = found?.slice(1).map((digits) => BigInt(`0x${digits}`)) ?? []
     this.mark = this.saved = zxid === undefined ? undefined : { origin: origin!, term: term!, zxid }

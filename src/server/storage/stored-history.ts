@@ -25,11 +25,13 @@ import { EpochFiles } from './epoch-files.js'
 import { adviceFor, reasonOf, StorageError } from './errors.js'
 import type { Folders } from './folders.js'
 import { type EpochTerms, formatHistoryFile, type HistoryFile, parseHistoryFile } from './history-file.js'
-import { MarkFile } from './mark-file.js'
+import { MarkFile, markName } from './mark-file.js'
 import { namesIn } from './named-folder.js'
 import { replaceFile } from './replace-file.js'
 
 const name = 'history'
+/** HISTORY-41: the files that describe a server's data. A tool that rewrites that data removes them. */
+export const historyFileNames: readonly string[] = [name, markName]
 
 const empty: HistoryFile = {
   own: { epoch: 0, terms: [] },
