@@ -60,14 +60,16 @@ for (const [title, schedule] of Object.entries(schedules))
   test(title, async (t) => t.is((await runSchedule(schedule)).violation, undefined))
 
 test('a permanent fault doesn’t excuse endless elections (BROADCAST-86)', async (t) => {
-  // Server 3 gives up each epoch that it can't write, and stays in the elections.
+  // Server 3 gives up each epoch that it can't write, ignores that it can't store its terms, and stays in the elections.
   const prepare = (ensemble: SimulatedEnsemble) =>
     ensemble.queue.after(5000, () => {
       const server = ensemble.member(3).server as unknown as {
         epochs: object
+        data: { directory: { history: object } }
         role: { giveUp(why: string): void }
       }
       Object.assign(server.epochs, { writeAccepted: async () => server.role.giveUp('no space') })
+      Object.assign(server.data.directory.history, { save: async () => {} })
     })
   t.is((await runSchedule(fullData, { prepare })).violation?.rule, 'BROADCAST-86')
 })
