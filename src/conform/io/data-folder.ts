@@ -5,6 +5,7 @@ import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
 import { logHeader } from '../../server/storage/log/log-format.js'
 import { fileName, sorted, zxidOf, versionFolder } from '../../server/storage/names.js'
+import { historyFileNames } from '../../server/storage/stored-history.js'
 import {
   headerSize,
   isSnapshotHeader,
@@ -60,6 +61,12 @@ export class DataFolder {
 
   remove(names: readonly string[]): void {
     for (const name of names) rmSync(join(this.path, name))
+  }
+
+  /** Removes all snapshots and logs, and the files in which zoospec describes them (HISTORY-41). */
+  clear(): void {
+    const history = historyFileNames.filter((name) => existsSync(join(this.path, name)))
+    this.remove([...this.list(), ...history])
   }
 
   /** Whether the server's files have the format of `spec/files`: there is a snapshot, and a log has the creation of this znode. */

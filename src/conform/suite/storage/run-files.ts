@@ -46,7 +46,7 @@ export async function runFiles({ rules }: Case, given: Files, options: FilesOpti
   }
   try {
     await servers.apply('kill', [1])
-    folder.remove(folder.list())
+    folder.clear()
     transcript.push(
       `> the server is killed, and gets these files with ${history.transactions.length} transactions:`,
     )
