@@ -155,7 +155,13 @@ withApache(
       ensemble.start(sid, [1, 2, 4], withoutKey)
       await until(`server ${sid} serves`, async () => (await ensemble.mode(sid)) !== undefined)
     }
-    await assertMembers(t, ensemble, 1, 2, 4)
+    await ensemble.untilServing(1, 2, 4)
+    const lines = [1, 2, 4].map((sid) => ensemble.line(sid))
+    for (const sid of [1, 4]) t.deepEqual((await ensemble.configurationOf(sid)).slice(0, -1), lines)
+    // Apache's znode can still show the earlier list, so only a quorum with server 4 proves that it counts by the new one.
+    await ensemble.kill(1)
+    await ensemble.untilServing(2, 4)
+    for (const sid of [2, 4]) t.is(await ask(ensemble, sid, create('/precious')), ErrorCode.NodeExists)
   },
 )
 
