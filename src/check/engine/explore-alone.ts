@@ -6,13 +6,15 @@
  * established". The `Explorer` and the goal's check are written for a pool of threads, so this file sets up a pool of one.
  * A finding is a violation with the hash of its state, and `explain` rebuilds the path to it.
  */
+import { amount } from '../../base/text/format-numbers.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
 import type { Space } from '../model/space.js'
+import { type CheckResult, unknownCounts } from './check-result.js'
 import { explain, findUnreachableGoal } from './explain-findings.js'
 import { Explorer, maskOfBits } from './explorer.js'
 import { distinctStates, generatedStates, makeSharedCounters, total } from './shared-counters.js'
-import { type Verdict, verdictOf } from './verdict.js'
+import { verdictOf } from './verdict.js'
 import { VisitedSet } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
@@ -31,11 +33,7 @@ interface AloneOptions {
   }): void
 }
 
-export interface AloneResult {
-  readonly verdict: Exclude<Verdict, 'found nothing'>
-  readonly generated: number
-  readonly distinct: number
-  readonly depth: number
+export interface AloneResult extends CheckResult {
   readonly found: Counterexample | null
 }
 
@@ -51,6 +49,7 @@ export async function exploreAlone(
   space: Space,
   { request, maxStates, now, onProgress }: AloneOptions,
 ): Promise<AloneResult> {
+  const begin = now()
   const counters = makeSharedCounters(threadCount)
   let visited = VisitedSet.make(initialStates, /* shared */ false)
   const options = { fingerprintBits, maxStates, maxViolations: 1 }
@@ -70,8 +69,23 @@ export async function exploreAlone(
   }
   const explored = () => ({ space, visited, fingerprintMask: maskOfBits(fingerprintBits), request })
   const end = (found: Counterexample | null, { isExhausted }: { isExhausted: boolean }): AloneResult => {
-    const verdict = verdictOf(found === null ? [] : [found], isExhausted, space.coverage())
-    return { ...counts(), verdict, found }
+    const [violations, covered] = [found === null ? [] : [found], space.coverage()]
+    return {
+      ...unknownCounts,
+      ...counts(),
+      verdict: verdictOf(violations, isExhausted, covered),
+      seconds: (now() - begin) / 1000,
+      exhausted: isExhausted,
+      bounds: isExhausted || found !== null ? [] : [`${amount(maxStates)} states`],
+      stopped: null,
+      reductions: space.reductions,
+      replaced: space.plain.replaced ?? [],
+      collision: 0,
+      memoryBytes: 0,
+      violations,
+      covered,
+      found,
+    }
   }
   const endAt = (finding: Finding) => end(explain(explored(), finding), { isExhausted: false })
   // `seed` queues the initial states. `advance` moves to the next depth, and returns its number of states. `explore`

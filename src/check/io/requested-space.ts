@@ -2,7 +2,7 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile, type ModelOption } from '../model/model-options.js'
-import { didYouMean, InputError } from '../model/input-error.js'
+import { InputError } from '../model/input-error.js'
 import { loadModel, loadProcedure } from './model-file.js'
 import { spaceOfModel } from '../models/recipes/recipe-space.js'
 import type { Space, SpaceSource } from '../model/space.js'
@@ -10,9 +10,7 @@ import { keyOfBounds, withoutBudgets } from '../larger-bounds/raise-bounds.js'
 import { NetworkSpace } from '../spaces/network-space.js'
 import { recordBuilding, restartRecording } from './recorded-blocks.js'
 import { loadVariant } from './variant-file.js'
-import { forGoal } from '../models/variant-checks.js'
-import { findModel } from '../models/built-in-models.js'
-import { spaceOrFailedStart } from '../models/failed-start.js'
+import { buildSpace, findRequestedModel } from '../models/build-space.js'
 
 /** Throws an {@link InputError} for an unknown model or bound, or an invalid file. */
 export async function spaceOf(argument: unknown): Promise<Space> {
@@ -23,26 +21,10 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     if (isProcedureFile(request.model)) return loadProcedure(request)
     return spaceOfModel(await loadModel(request))
   }
-  const model = findModel(request.model)
-  if (model === undefined) throw new InputError(`there is no model ${request.model}`)
-  const known = [
-    ...Object.keys(model.bounds),
-    ...(model.mixes ? ['upgrade', 'partial'] : []),
-    ...(model.undoesRepairs ? ['without'] : []),
-  ]
-  const { goal, ...bounds } = request.bounds
-  const odd = Object.keys(bounds).find((name) => !known.includes(name))
-  if (odd !== undefined)
-    throw new InputError(
-      `the model ${model.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
-    )
+  const model = findRequestedModel(request)
+  const { bounds } = request
   if (bounds['upgrade']) recordBuilding()
-  const variant = await loadRequestedVariant(request)
-  if (variant?.quorums !== undefined && model.onlyMajorities)
-    throw new InputError(
-      `in the model ${model.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
-    )
-  const space = spaceOrFailedStart(model.name, () => model.make(bounds, forGoal(variant, goal)))
+  const space = buildSpace(model, bounds, await loadRequestedVariant(request))
   if (space instanceof NetworkSpace) space.family = findFamily(model, request)
   if (bounds['upgrade'] && space.plain.coverage) space.plain.coverage.blocks = restartRecording()
   return space

@@ -256,9 +256,18 @@ function requestsFor(
       bounds: { ...unflaggedBounds(option, variant), ...knownTo(option, given) },
       ...(variantFile === undefined ? {} : { variant: variantFile }),
     }
-    const goals = (variant?.goals ?? []).filter((goal) => checksStatesOf(option, goal.model))
-    return [request, ...goals.map(({ rule }) => ({ ...request, bounds: { ...request.bounds, goal: rule } }))]
+    return withGoalRequests(request, option, variant)
   })
+}
+
+/** The request, and one for each of the variant's own goals, because a run checks one goal. */
+export function withGoalRequests(
+  request: ModelRequest,
+  option: ModelOption,
+  variant: Variant | undefined,
+): ModelRequest[] {
+  const goals = (variant?.goals ?? []).filter((goal) => checksStatesOf(option, goal.model))
+  return [request, ...goals.map(({ rule }) => ({ ...request, bounds: { ...request.bounds, goal: rule } }))]
 }
 
 /** Bounds of a model from a file, which may have any name. */

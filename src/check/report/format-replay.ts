@@ -42,7 +42,12 @@ export function formatReplay(
   return `${lines.join('\n')}\n`
 }
 
-function formatOutcome(recorded: Violation, { violation, steps, undecided }: Replay, look: Look): string[] {
+/** The verdict of a replay. */
+export function formatOutcome(
+  recorded: Violation,
+  { violation, steps, undecided }: Replay,
+  look: Look,
+): string[] {
   const { paint } = look
   if (undecided !== undefined)
     return [

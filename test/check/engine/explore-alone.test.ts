@@ -26,7 +26,7 @@ test('a page finds what the command finds: nothing, a broken invariant, a goal o
   const kinds = []
   for (const space of spaces) {
     const [here, there] = [await alone(space()), await exploreSpace(space(), { request })]
-    t.is(here.verdict, there.verdict as AloneResult['verdict'])
+    t.is(here.verdict, there.verdict)
     const [found] = there.violations
     t.is(here.found?.steps.length, found?.steps.length)
     t.is(here.found?.violation.name, found?.violation.name)
