@@ -30,17 +30,23 @@ export const ruleId = /\b[A-Z]+-\d+(?=[a-z]?\b)/g
 const titles = /(?<=\(\s*['`])(?:[A-Z]+-\d+[a-z]?(?:,\s+)?)+(?=: .*['`],\s*(?:(?:async )?\(t\)|[a-z]\w+,\n))/g
 /** The ids that a model test passes to `assertTaken`, which fails unless the test has taken a transition of each. */
 const takenRules = /\bassertTaken\([^'`]*['`][^'`]*/g
+/** Matches up to the beginning of a test's title. */
+const testOpenings = /\btest(?:\.serial)?\)?\(\s*['`]/g
 const linesOfCode = /^(?!\s*(\/\/|\/?\*)).+/gm
 const allLines = /.+/g
 
-/** Returns the first place of each rule in a file. */
+/** Returns the first place of each rule in a file. That of a model test is its title, because a list of ids says nothing about it. */
 export function findPlaces({ path, text }: SourceFile, kind: FileKind): ReadonlyMap<string, Place> {
   const places = new Map<string, Place>()
   const collect = (passages: RegExp, mark: Pick<Place, 'isModelTest'> = {}): void => {
     for (const passage of text.matchAll(passages))
       for (const { 0: id, index } of passage[0].matchAll(ruleId))
-        if (!places.has(id))
-          places.set(id, { path, line: text.slice(0, passage.index + index).split('\n').length, ...mark })
+        if (!places.has(id)) {
+          const before = text.slice(0, passage.index + index)
+          const test = mark.isModelTest && [...before.matchAll(testOpenings)].at(-1)
+          const { length: line } = before.slice(0, test && test.index + test[0].length).split('\n')
+          places.set(id, { path, line, ...mark })
+        }
   }
   if (kind === 'test' || kind === 'specTest') collect(titles)
   else collect(kind === 'case' ? linesOfCode : allLines)

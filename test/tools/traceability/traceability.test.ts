@@ -116,11 +116,10 @@ test('a test counts only if its title begins with the id, and the link leads to 
     t.deepEqual(testsFrom(path, text), [], text)
 })
 
-test('a model test counts for the rules that it is measured to take, and is marked', (t) => {
+test('a model test counts for the rules that it is measured to take, and is marked at its title', (t) => {
   const path = 'test/model/a.test.ts'
-  t.deepEqual(testsFrom(path, `assertTaken(t, coverage.rules(machine), \`${a}\n${c}\`)`), [
-    { path, line: 2, isModelTest: true },
-  ])
+  const text = `test('one', (t) => {})\ntest.serial(\n'two', (t) => {\nassertTaken(t, rules, \`${a}\n${c}\`)`
+  t.deepEqual(testsFrom(path, text), [{ path, line: 3, isModelTest: true }])
 })
 
 test('tests of tools never count, and tests of the spec only where nothing implements the rule', (t) => {
