@@ -71,7 +71,10 @@ function machinePart({ registered, files, fields }: DrawnMachine): string {
     `From [\`${file}\`](../../${file}).`,
     ...(fullDiagram === undefined
       ? []
-      : [`![Poster of the machine ${machine.id}](../diagrams/${fullDiagram})`, '### All of its transitions']),
+      : [
+          `![Full state diagram of the machine ${machine.id}](../diagrams/${fullDiagram})`,
+          '### All of its transitions',
+        ]),
     ...pictures,
     `<details>\n<summary>Its ${transitions.length} transitions as a table</summary>\n`,
     '| in | on | if | does | goes to | rules |\n| --- | --- | --- | --- | --- | --- |\n' + rows.join('\n'),
