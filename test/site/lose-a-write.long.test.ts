@@ -21,6 +21,15 @@ readerTest('without a bug no write is lost, and with each bug the shortest way p
     await page.locator('.time-line input').press('End')
     t.regex(await page.locator('.told').innerText(), /BROADCAST-77/)
   }
+  const advice = await page.locator('.told p').first().innerText()
+  await page
+    .getByRole('button', { name: /^Server \d: (?!down)/ })
+    .first()
+    .press('Enter')
+  await page.getByRole('button', { name: 'Crash', exact: true }).click()
+  t.is(await page.locator('.told p').first().innerText(), advice)
+  await page.locator('.time-line input').press('End')
+  t.is(await page.locator('.play').innerText(), 'Again')
   t.deepEqual(complaints(), [])
   t.deepEqual(await barriers(), [])
 })

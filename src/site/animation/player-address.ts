@@ -22,6 +22,6 @@ export function playerAt(story: Story, fields: URLSearchParams): Player {
     return moment === undefined ? [] : [{ at: Number(moment), command }]
   })
   player.repeat(did, at || 0)
-  if (fields.get('plays') === 'yes') player.play()
+  player.isPlaying = fields.get('plays') === 'yes'
   return player
 }

@@ -162,8 +162,9 @@ export class Player {
   }
 
   play(): void {
-    // At the end of a scene the next one begins; after the last one, the animation restarts.
+    // At the end of a scene the next one begins; after the last one, the animation restarts, or the user's part of it.
     if (this.isAtEnd) this.time = this.startOf(this.scene === this.scenes.length - 1 ? 0 : this.scene + 1)
+    else if (this.time >= this.end) this.time = this.did[0]!.at
     this.isPlaying = true
   }
 

@@ -5,11 +5,14 @@ import test from 'ava'
 import { Random } from '../../../src/base/random/random.js'
 import type { Story } from '../../../src/site/animation/chapters/chapter.js'
 import { chapters } from '../../../src/site/animation/chapters/index.js'
+import { EnsembleAnimation } from '../../../src/site/animation/ensemble/ensemble-animation.js'
+import { type EnsembleState, partsOf } from '../../../src/site/animation/ensemble/ensemble-picture.js'
 import { playerAt, writeAddress } from '../../../src/site/animation/player-address.js'
 import { Player } from '../../../src/site/animation/player.js'
 import { runs, seed } from '../../support/runs.js'
 import { animated } from './animated-counterexample.js'
 import { wrongCaptions } from './compare-captions.js'
+import { countLeaders, findImpossibleClaims } from './impossible-claims.js'
 
 const bugs = ['zookeeper-4785', 'acks-outlive-connection'].map((id) => ({
   id,
@@ -28,6 +31,20 @@ const offeredBy = (player: Player): readonly string[] => [
   ...player.doable().map(({ command }) => command),
   ...(player.canHold ? player.flights() : []).map(({ id, isHeld }) => `${isHeld ? 'release' : 'hold'} ${id}`),
 ]
+
+/** The leaders in the model's state at the player's moment. Animations of clients have at most one. */
+function countLeadersInState({ story, interventions, moment }: Player): number {
+  if (!(story.maker instanceof EnsembleAnimation)) return 1
+  let { maker } = story
+  const ends = [...interventions.filter(({ at }) => at <= moment), { at: moment, command: null }]
+  for (const [number, { at, command }] of ends.entries()) {
+    while (number > 0 && (maker.next(true)?.due ?? Infinity) <= at + 1e-6) maker.next(true)!.take()
+    maker = maker.upTo(at + 1e-6)
+    if (command !== null) maker.do(command, at)
+  }
+  const { locals } = maker.state as EnsembleState
+  return locals.filter((local) => partsOf(local).server?.life === 'leading').length
+}
 
 for (const [number, { id, tell }] of [...chapters, ...bugs].entries())
   test(`${id}: steps can be undone, addresses reproduce their moment, and all offered commands work`, (t) => {
@@ -64,6 +81,7 @@ for (const [number, { id, tell }] of [...chapters, ...bugs].entries())
           /^step \d+: (?!nothing is known).*\bon disk, /.test(text),
         )
         t.deepEqual(aboutDisks, [], address())
+        t.deepEqual(findImpossibleClaims(player), [], address())
       },
       function reload() {
         const again = playerAt(story, new URLSearchParams(address().slice(1)))
@@ -71,5 +89,19 @@ for (const [number, { id, tell }] of [...chapters, ...bugs].entries())
         t.is(again.end, player.end, address())
       },
     ]
-    for (let left = runs(300); left > 0; left--) actions[random.below(actions.length)]!()
+    for (let left = runs(300); left > 0; left--) {
+      actions[random.below(actions.length)]!()
+      const leaders = countLeaders(player.frame.picture)
+      if (leaders > 1) t.true(leaders <= countLeadersInState(player), address())
+    }
+  })
+
+for (const [id, did] of [
+  ['write', '0:write 1;0.15:write 2;0.3:cut 1-2'],
+  ['watch', '2.6:crash 2'],
+  ['two-holders', '3.6:client 1 expire;5.4:client 2 expire;7.2:client 2 call ACQUIRE'],
+] as const)
+  test(`${id}: the captions after ${did} are possible`, (t) => {
+    const story = chapters.find((chapter) => chapter.id === id)!.tell()
+    t.deepEqual(findImpossibleClaims(playerAt(story, new URLSearchParams({ did }))), [])
   })

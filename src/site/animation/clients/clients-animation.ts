@@ -43,6 +43,8 @@ export class ClientsAnimation implements Animator {
   private readonly frames: Frame[] = []
   private readonly clients: Client[] = []
   private readonly requests = new Map<string, Request>()
+  /** The client that asked for each session. It doesn't know the session if the response was lost. */
+  private readonly owners = new Map<SessionId, Client>()
   /** The commands and the automatic steps so far, to repeat them in another animation. */
   private readonly done: { readonly command?: string; readonly at: number }[] = []
   private readonly agenda = new Agenda(() => this.end)
@@ -175,6 +177,7 @@ export class ClientsAnimation implements Animator {
       if (client.connection !== connection) return
       const grant = BigInt(0x100 + connection)
       const asked = client.session
+      this.owners.set(grant, client)
       this.step(arrival, {
         type: 'connect',
         connection,
@@ -291,16 +294,17 @@ export class ClientsAnimation implements Animator {
       const { tickTime } = this.state.settings
       const due =
         (Math.ceil((Math.max(heard, this.ledSince) + timeOut - start) / tickTime + 1) * tickTime) / 1000
-      const isBack = this.clients.some((client) => client.session === id && client.connection !== null)
+      const owner = this.owners.get(id)!
+      const isSilent = owner.session === id && owner.connection === null
       const nextSecond = Math.floor(this.end + 1)
-      if (nextSecond < due && !isBack) return [{ due: nextSecond, take: () => this.waitFor(id, nextSecond) }]
+      if (nextSecond < due && isSilent)
+        return [{ due: nextSecond, take: () => this.waitFor(owner, nextSecond) }]
       return [{ due, take: () => this.expire(id, Math.max(due, this.end + gap)) }]
     })
   }
 
   /** Adds a frame for each second of silence, so that the session's countdown is visible. */
-  private waitFor(session: SessionId, at: number): void {
-    const name = this.clients.find((client) => client.session === session)?.name ?? ''
+  private waitFor({ name }: Client, at: number): void {
     const text = `Client ${name} is silent. Unless it is back before its timeout, its session ends.`
     this.add(Math.max(at, this.end + gap), { text, rules: ['SESSION-31'], actor: null })
   }
@@ -310,8 +314,12 @@ export class ClientsAnimation implements Animator {
     const now = this.timeAt(at)
     this.step(at, { type: 'giveUp', session, now })
     const rules = this.step(at, { type: 'expire', session, now })
-    const owner = this.clients.find((client) => client.session === session)
-    this.add(at, { text: narrateExpiry(owner?.name ?? '', before, this.state), rules, actor: null })
+    const { name, session: known } = this.owners.get(session)!
+    const text =
+      known === session
+        ? narrateExpiry(name, before, this.state)
+        : `A session expires that client ${name} asked for, but never received.`
+    this.add(at, { text, rules, actor: null })
   }
 
   private takePending(item: AgendaItem): void {

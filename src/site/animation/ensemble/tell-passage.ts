@@ -26,7 +26,9 @@ const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> 
   cut: ({ notes }) => tellLinks(notes, "can't reach", 'any more'),
   heal: ({ notes }) => tellLinks(notes, 'can reach', 'again'),
   asked: ({ who }) =>
-    `A client asks server ${who[0]} for a write. The server forwards it to the leader, which proposes it to all.`,
+    who.length === 0
+      ? null
+      : `A client asks server ${who[0]} for a write. The server forwards it to the leader, which proposes it to all.`,
   lost: ({ who }) =>
     `Servers ${joinWords(who)} have lost the connection to their leader, and look for a new one.`,
   timeout: ({ who }) =>

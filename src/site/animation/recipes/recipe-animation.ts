@@ -167,13 +167,14 @@ function exchanged({ exchange }: RecipePicture, at: number, id: number): readonl
 
 /** What a step leads to, for readers who don't see the machine. */
 function outcomeOf(before: RecipePicture, after: RecipePicture): string {
-  const changed = after.clients.findIndex(
-    ({ state, isOver }, at) => state !== before.clients[at]!.state || isOver !== before.clients[at]!.isOver,
-  )
-  const client = after.clients[changed]
-  if (client?.isOver === true) return ' The service deletes its znode.'
-  if (before.clients[changed]?.isOver === true) return ' It opens a new one.'
-  if (client?.state === 'holding') return ' Its number is the lowest there, so it holds the lock.'
+  const begins = (is: (client: PicturedClient) => boolean) =>
+    after.clients.find((client, at) => is(client) && !is(before.clients[at]!))
+  const expired = begins(({ isOver }) => isOver)
+  if (before.znodes.some(({ owner, isGone }) => owner === expired?.name && !isGone))
+    return ' The service deletes its znode.'
+  if (begins(({ isOver }) => !isOver)) return ' It opens a new one.'
+  if (begins(({ state }) => state === 'holding'))
+    return ' Its number is the lowest there, so it holds the lock.'
   if (after.exchange?.request?.text.startsWith('check ') !== true) return ''
   return after.exchange.answer?.text === 'refused'
     ? ' The service refuses it: the client’s znode is gone.'

@@ -21,7 +21,7 @@ export function TimeLine({ player, slider, changed }: TimeLineProps) {
   return (
     <div class="time-line">
       <button class="play" onClick={then(() => (isPlaying ? player.pause() : player.play()))}>
-        {isPlaying ? 'Pause' : !player.isAtEnd ? 'Play' : player.scene < scenes.length - 1 ? 'Next' : 'Again'}
+        {isPlaying ? 'Pause' : player.time >= end - 1e-6 ? 'Again' : player.isAtEnd ? 'Next' : 'Play'}
       </button>
       <button aria-label="One step back" onClick={then(() => player.step(-1))}>
         ‹

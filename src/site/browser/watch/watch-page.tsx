@@ -107,6 +107,10 @@ export function WatchPage({ player, isOpening = false, source, following }: Watc
   }
   const scene = player.scenes[player.scene]!
   const next = player.isOwn ? undefined : player.scenes[player.scene + 1]
+  // A counterexample's last scene has no steps, and may tell the reader what to try.
+  const ending = player.story.scenes.at(-1)!
+  const isAfterEnding =
+    ending.from >= player.story.maker.end && (player.interventions[0]?.at ?? -1) >= ending.from
   const { recipe } = frame.picture
   const hasWrites = frame.picture.servers.some(({ log }) => log.length > 0)
   const isOver = !player.isPlaying && player.isAtEnd
@@ -137,6 +141,7 @@ export function WatchPage({ player, isOpening = false, source, following }: Watc
     <div class="watched" onClick={focusPlay}>
       <div class="told">
         <h2>{player.isOwn ? 'Your own animation' : scene.title}</h2>
+        {isAfterEnding && <p>{ending.text}</p>}
         <p>
           {player.isOwn
             ? recipe === undefined
