@@ -15,7 +15,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
   Learn: [
     {
       title: 'Start here',
-      pages: ['concepts', 'index', 'diagrams', 'run', 'explorer', 'how-servers-agree'],
+      pages: ['guides', 'concepts', 'index', 'diagrams', 'run', 'explorer', 'how-servers-agree'],
       isAlwaysOpen: true,
     },
     {

@@ -42,6 +42,7 @@ export const recipes = [...new Set(builtInRecipes.map(({ machine }) => machine))
 
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
+  ['README', 'All guides', 'guides'],
   ['concepts', 'Concepts'],
   ['shell', 'The shell'],
   ['how-servers-agree', 'How servers agree'],

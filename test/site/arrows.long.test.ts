@@ -24,18 +24,21 @@ const clickAll = `(() => {
     choice = undefined
     part.dispatchEvent(new MouseEvent('click', { bubbles: true }))
     const addresses = [...(choice?.querySelectorAll('a') ?? [])].map((link) => link.href.replace(/^.*\\//, ''))
-    return [...new Set(part.dataset.cites.match(/[A-Z]+-\\d+/g))].map((id, at) => [id, addresses[at] ?? address])
+    return [...new Set(part.dataset.cites.match(/[A-Z]+-\\d+[a-z]?/g))].map((id, at) => [id, addresses[at] ?? address])
   })
 })()`
 
-test('each arrow of each page leads to each of its rules', async (t, { page, go }) => {
+test('each arrow of each page leads to each of its rules and clauses', async (t, { page, go }) => {
   t.timeout(600_000)
   const pages = new Map(
     ['index.html', ...sitePages.map(({ name }) => name)].map((name) => [name, read(name)]),
   )
   const addresses = new Map(
     [...pages].flatMap(([name, html]) =>
-      [...html.matchAll(/<section class="rule" id="([^"]+)"/g)].map(([, id]) => [id!, `${name}#${id!}`]),
+      [...html.matchAll(/<(?:section class="rule"|div class="clause") id="([^"]+)"/g)].map(([, id]) => [
+        id!,
+        `${name}#${id!}`,
+      ]),
     ),
   )
   for (const [name, html] of pages) {
@@ -90,4 +93,19 @@ test('Run and the search mark a repair', async (t, { page, go }) => {
   )
   await page.locator('.search input').fill('BROADCAST-41b')
   t.regex(await page.locator('.found a').first().innerText(), /zoospec’s repair/)
+})
+
+test('a click beside a thin arrow, or into a gap of a dashed one, still reaches it', async (t, {
+  page,
+  go,
+}) => {
+  await go('election.html')
+  await page.locator('.is-wide .errors > path').first().scrollIntoViewIfNeeded()
+  const { x, y, id } = await page.evaluate<{ x: number; y: number; id: string }>(`(() => {
+    const path = document.querySelector('.is-wide .errors > path')
+    const [a, b] = [30, 31].map((at) => path.getPointAtLength(at).matrixTransform(path.getScreenCTM()))
+    return { x: a.x + 5 * (b.y - a.y), y: a.y - 5 * (b.x - a.x), id: path.parentNode.dataset.cites }
+  })()`)
+  await page.mouse.click(x, y)
+  await t.notThrowsAsync(page.waitForURL(`**#${id}`, { timeout: 5000 }))
 })

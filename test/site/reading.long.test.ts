@@ -167,3 +167,19 @@ readerTest('the code of a rule is shown in place', async (t, { go, page }) => {
   await rule.locator('a.place').first().click()
   t.regex(await rule.locator('.is-meant').innerText(), /\S/)
 })
+
+readerTest(
+  'the hits close by Escape from anywhere, and open again by a click or an arrow key',
+  async (t, { go, page }) => {
+    await go('guides.html')
+    const [field, hit] = [page.locator('.search input'), page.locator('.found a').first()]
+    await field.fill('ephemeral')
+    for (const open of [() => field.click(), () => field.press('ArrowDown')]) {
+      await hit.waitFor()
+      await page.locator('main a').first().press('Escape')
+      t.false(await hit.isVisible())
+      await open()
+    }
+    t.is(await hit.getAttribute('href'), 'concepts.html#glossary.ephemeral')
+  },
+)

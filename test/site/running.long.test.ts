@@ -227,3 +227,18 @@ test('the explorer lights up the posters, and uses their phrases', async (t, { g
   }
   t.deepEqual(complaints(), [])
 })
+
+test('the deciding vote is listed, Play repeats a reached goal, and a rule’s text is requested again', async (t, reader) => {
+  const { go, page } = reader
+  await page.route('**/election.html', (route) => route.abort(), { times: 1 })
+  await go('run.html#poster=election')
+  const take = (text: string) => page.locator('.next-steps > button', { hasText: text }).click()
+  await take('it starts')
+  await page.getByText('Its text can’t be loaded.').waitFor()
+  await take('server 2 votes for server 1')
+  await page.locator('.quoted', { hasText: 'MUST' }).first().waitFor()
+  await take('no better vote has come')
+  t.regex(await page.locator('.run-panel .part').innerText(), /Other votes\s+server 2 for server 1$/)
+  await button(page, 'Play: Become the leader').click()
+  t.regex(await page.locator('.remark').innerText(), /^You have reached this goal/)
+})

@@ -88,6 +88,11 @@ test('words of code, tables and posters are found at their places', (t) => {
 test('a definition or a rule comes before its mentions, also with a typo or unfinished', (t) => {
   for (const typed of ['ephemeral', 'Ephemerals', 'ephemral', 'ephe'])
     t.is(first(typed), 'concepts.html#glossary.ephemeral', typed)
+  t.false(
+    find('ephemeral')
+      .slice(0, 3)
+      .some(({ row }) => row.kind === 'name'),
+  )
   t.is(first('session-33'), 'session.html#SESSION-33')
 })
 

@@ -31,6 +31,24 @@ export function download(name: string, type: string, text: string): void {
   setTimeout(() => URL.revokeObjectURL(href), 10_000)
 }
 
+/** In pixels, how far a pointer may miss a thin or dashed arrow. */
+const reach = 8
+
+/** The part of a drawing that an event is aimed at: its target, or else the part nearest to the pointer. */
+export function findPartNear(event: Event, selector: string): SVGGElement | null {
+  const [target] = event.composedPath()
+  if (!(target instanceof SVGElement)) return null
+  let part = target.closest<SVGGElement>(selector)
+  if (!(event instanceof MouseEvent)) return part
+  // Searches along a spiral.
+  for (let turn = 0; part === null && turn < reach * 12; turn++) {
+    const [x, y] = [Math.cos(turn / 2), Math.sin(turn / 2)].map((share) => share * Math.ceil((turn + 1) / 12))
+    const near = (target.getRootNode() as Document).elementFromPoint(event.clientX + x!, event.clientY + y!)
+    part = near?.closest(selector) ?? null
+  }
+  return part
+}
+
 /** Scrolls a frame until a part is in its middle, unless it is in view with `below` pixels under it. The page stays where it is. */
 export function reveal(
   frame: Element | null,

@@ -1,5 +1,5 @@
-/** A click or Enter on an arrow, a label or an id in any drawing leads to its rule. If it has several, the reader chooses. */
-import { element, fetchText } from './dom.js'
+/** A click or Enter on an arrow, a label or an id in any drawing leads to its rule or clause. If it has several, the reader chooses. */
+import { element, fetchText, findPartNear } from './dom.js'
 
 export const pageOfRule = (id: string): string => `${id.slice(0, id.lastIndexOf('-')).toLowerCase()}.html`
 
@@ -20,8 +20,8 @@ function follow(event: Event): void {
   const [target] = event.composedPath()
   // In a full diagram that runs, a click takes the step.
   if (!(target instanceof SVGElement) || target.closest('.running') !== null) return
-  const part = target.closest<SVGElement>('[data-cites], svg .rule, .footnotes')
-  const rules = [...new Set((part?.dataset['cites'] ?? part?.textContent)?.match(/[A-Z]+-\d+/g))]
+  const part = findPartNear(event, '[data-cites], svg .rule, .footnotes')
+  const rules = [...new Set((part?.dataset['cites'] ?? part?.textContent)?.match(/[A-Z]+-\d+(?:[a-z]\b)?/g))]
   if (rules.length === 0) return
   event.preventDefault()
   // Leaving the explorer would lose a file that the reader has opened in it.
@@ -48,17 +48,13 @@ function follow(event: Event): void {
   document.body.appendChild(dialog).showModal()
 }
 
-const pages = new Map<string, Promise<Document>>()
+const pages = new Map<string, Document>()
 
 /** A clause, with its lists and tables, from its page. */
 export async function loadClause(id: string): Promise<Element> {
   const name = pageOfRule(id)
-  if (!pages.has(name))
-    pages.set(
-      name,
-      fetchText(name).then((html) => new DOMParser().parseFromString(html, 'text/html')),
-    )
-  const clause = (await pages.get(name)!).querySelector(`#${id}.clause, #${id} .clause`)!
+  if (!pages.has(name)) pages.set(name, new DOMParser().parseFromString(await fetchText(name), 'text/html'))
+  const clause = pages.get(name)!.querySelector(`#${id}.clause, #${id} .clause`)!
   for (const extra of clause.querySelectorAll('.letter, .class-mark, .drawn')) extra.remove()
   for (const link of clause.querySelectorAll('a')) {
     link.href = link.getAttribute('href')!.replace(/^#/, `${name}#`)

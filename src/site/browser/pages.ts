@@ -7,7 +7,7 @@ import { markTransitions } from './mark-transitions.js'
 import { openFlows } from './open-flows.js'
 import { openFolds } from './open-folds.js'
 import { search } from './search.js'
-import { element } from './dom.js'
+import { element, fetchText } from './dom.js'
 
 openFolds()
 markTransitions()
@@ -90,10 +90,10 @@ async function sourceLines(
   line: number | undefined,
   around = Infinity,
 ): Promise<HTMLElement | null> {
-  const response = await fetch(`source/${path}.txt`)
-  if (!response.ok) return null
+  const source = await fetchText(`source/${path}.txt`).catch(() => null)
+  if (source === null) return null
   const from = Math.max(0, (line ?? 1) - 1 - around)
-  const lines = (await response.text()).split('\n').slice(from, (line ?? 1) + around)
+  const lines = source.split('\n').slice(from, (line ?? 1) + around)
   const items = lines.map((text, at) =>
     element('li', { className: from + at + 1 === line ? 'is-meant' : '' }, element('code', {}, text || ' ')),
   )

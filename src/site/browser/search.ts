@@ -34,6 +34,7 @@ export function search(): void {
   }
   input.addEventListener('focus', () => void load())
   input.addEventListener('input', () => void show())
+  input.addEventListener('click', () => void (found.hidden && show()))
   input.form?.addEventListener('submit', (event) => {
     event.preventDefault()
     // The index may still be loading.
@@ -42,10 +43,7 @@ export function search(): void {
   input.form?.addEventListener('keydown', (event) => {
     const links = [...found.querySelectorAll('a')]
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-    if (event.key === 'Escape') {
-      close()
-      input.focus()
-    }
+    if (step === 1 && found.hidden) return void show()
     if (step === undefined || links.length === 0) return
     event.preventDefault()
     const at = links.indexOf(document.activeElement as HTMLAnchorElement) + step
@@ -55,8 +53,14 @@ export function search(): void {
   document.addEventListener('click', (event) => {
     if (!input.form?.contains(event.target as Node)) close()
   })
-  // As on other sites, a slash starts a search.
   document.addEventListener('keydown', (event) => {
+    if (event.key === 'Escape' && !found.hidden) {
+      // The browser would also empty the field.
+      event.preventDefault()
+      if (found.contains(document.activeElement)) input.focus()
+      close()
+    }
+    // As on other sites, a slash starts a search.
     if (event.key !== '/' || event.target instanceof HTMLInputElement) return
     event.preventDefault()
     input.focus()

@@ -184,13 +184,17 @@ export const electionRun: RunnableDiagram<Peers> = {
   },
   explain: ({ taken }) => ({ rule: taken.find(({ guard }) => guard === 'hasQuorum')?.rules[0] }),
   variables(state) {
-    const { round, vote, received } = state.snapshots[0]!.context as ElectionContext
+    const { server, round, vote, received, supporters } = state.snapshots[0]!.context as ElectionContext
+    // Once the server has decided, it keeps only the votes behind its decision.
+    const others = [...received, ...supporters.map(({ sid }) => ({ from: sid, vote }))].filter(
+      ({ from }) => from !== server.sid,
+    )
     return {
       'Its last zxid': formatZxid(ownHistory(state).zxid),
       Round: round === 0 ? 'none yet' : String(round),
       'It votes for': formatVote(vote),
       'Other votes':
-        received.map((each) => `server ${each.from} for ${formatVote(each.vote)}`).join('; ') || 'none',
+        others.map((each) => `server ${each.from} for ${formatVote(each.vote)}`).join('; ') || 'none',
     }
   },
 }

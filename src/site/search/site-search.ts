@@ -21,7 +21,7 @@ const kindWeights: Readonly<Record<SearchRow['kind'], number>> = {
   message: 1.2,
   page: 1.4,
   section: 1.2,
-  name: 1,
+  name: 0.5,
   rule: 1.2,
   clause: 1.1,
   poster: 0.9,
@@ -44,7 +44,7 @@ const exactWeights: Partial<Record<SearchRow['kind'], number>> = {
   rule: 50,
   clause: 50,
   term: 20,
-  name: 6,
+  name: 12,
   table: 2.5,
 }
 

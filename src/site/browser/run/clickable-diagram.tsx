@@ -8,7 +8,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { isWithin } from '../../../diagram/view.js'
 import { clickOn } from '../../run/choices.js'
 import type { Move } from '../../run/moves.js'
-import { reveal } from '../dom.js'
+import { findPartNear, reveal } from '../dom.js'
 import { lightUp, phrasesIn, transitionsAt, useFullDiagram } from '../lit-diagram.js'
 
 /** `fit` shows the whole drawing. `legible` fits the frame's width, unless text gets too small. A number is a width in pixels. */
@@ -129,8 +129,8 @@ export function ClickableDiagram({
   )
 }
 
-function phrasesUnder({ target }: Event): readonly SVGGElement[] {
-  const part = (target as Element).closest<SVGGElement>('[data-takes], [data-rules], [data-arrives]')
+function phrasesUnder(event: Event): readonly SVGGElement[] {
+  const part = findPartNear(event, '[data-takes], [data-rules], [data-arrives]')
   if (part === null) return []
   return part.matches('[data-rules]') ? phrasesIn(part) : [part]
 }

@@ -52,6 +52,7 @@ export function RunPage() {
               </p>
             ) : (
               <LastStep
+                key={path.length}
                 runnable={runnableDiagram}
                 move={last}
                 isGoal={runnableDiagram.goals.some(

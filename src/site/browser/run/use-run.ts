@@ -1,6 +1,6 @@
 /** A Preact hook with the state of `run-page.tsx`: the events sent so far, which it stores in the URL, and the autoplay towards a goal. */
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { planGoal } from '../../run/goals.js'
+import { hasReached, planGoal } from '../../run/goals.js'
 import type { Move } from '../../run/moves.js'
 import { readRun, type Run, writeRun } from '../../run/run-address.js'
 import type { Goal } from '../../run/runnable.js'
@@ -48,8 +48,10 @@ export function useRun(): RunControls {
       if (from === run) return advance(run, goal, moves)
       if (run.path.length === 0) return update({ run: from, plan: { goal, moves } })
       history.pushState(null, '')
-      const remark =
-        'Your path doesn’t lead on to this goal, so Play starts again. The browser’s Back button restores your path.'
+      const why = hasReached(run, goal)
+        ? 'You have reached this goal'
+        : 'Your path doesn’t lead on to this goal'
+      const remark = `${why}, so Play starts again. The browser’s Back button restores your path.`
       update({ run: { ...from, remark }, plan: { goal, moves } })
     },
   }
