@@ -25,9 +25,7 @@ readerTest(
       await page.locator('[aria-label=State] h2').innerText().then(firstLine),
       `After step ${steps.length - 1} of ${steps.length}`,
     )
-    t.is(await page.locator('.violation').count(), 0)
-    await page.keyboard.press('ArrowRight')
-    t.is(await page.locator('.violation').count(), 1)
+    t.regex(await page.locator('.violation').innerText(), new RegExp(`^violated after step ${steps.length}:`))
     await page.getByLabel('compare with the spec').check()
     t.regex(await page.locator('.remark').innerText(), new RegExp(`but not step ${steps.length}`))
     t.deepEqual(complaints(), [])
@@ -51,7 +49,7 @@ readerTest('the page checks a variant, and shows what it finds', async (t, { go,
   await go('explorer.html#variant=zookeeper-4685')
   await page.getByRole('button', { name: 'Check every state' }).click()
   await page.locator('.violation').waitFor({ timeout: 60_000 })
-  t.regex(await page.locator('.verdict').innerText(), /^violated: ensemble with .*; [\d,]+ states/)
+  t.regex(await page.locator('.verdict').innerText(), /^violated: ensemble with /)
   t.regex(await page.locator('.violation').innerText(), /BROADCAST-/)
   t.deepEqual(complaints(), [])
 })
@@ -132,7 +130,7 @@ readerTest('a file that is not there is said', async (t, { go, page }) => {
 readerTest("a counterexample is walked on somebody's own variant", async (t, { go, page, complaints }) => {
   await go('explorer.html#file=found.txt&variant=test/site/throwing-variant.ts')
   t.is(await page.getByLabel('variant').inputValue(), 'test/site/throwing-variant.ts')
-  t.regex(await page.locator('.remark').innerText(), /throwing-variant\.ts allows \d+ of the 45 steps/)
+  t.regex(await page.locator('.violation').innerText(), /^failed after step \d+:[^]*not today/)
   t.deepEqual(complaints(), [])
 })
 
@@ -144,10 +142,10 @@ readerTest('a variant that the model does not show is said', async (t, { go, pag
 readerTest(
   'invalid bounds and steps in an address are left out, and an unknown model is refused',
   async (t, { go, page, complaints }) => {
-    await go('explorer.html#servers=-4&path=9999.x.1&at=77&variant=none')
+    await go('explorer.html#servers=-4&path=9999.x.1&at=77')
     t.is(await page.getByLabel('model').inputValue(), 'ensemble')
     await go('explorer.html#model=nothing')
-    t.regex(await page.locator('.remark').innerText(), /no model "nothing"/)
+    t.regex(await page.locator('.remark').innerText(), /no model nothing/)
     t.deepEqual(complaints(), [])
   },
 )
@@ -254,3 +252,10 @@ async function leaderOn(page: Parameters<Parameters<typeof readerTest>[1]>[1]['p
   const cells = await row.locator('th, td').allInnerTexts()
   return [cells[0], cells[3], cells[4]].join(' ')
 }
+
+readerTest('the first click after editing a zxid starts its server', async (t, { go, page }) => {
+  await go('explorer.html?tab=play-election')
+  await page.getByLabel('zxid of server 1').fill('7')
+  await page.getByRole('button', { name: 'Start 2' }).click()
+  t.is(await page.getByRole('button', { name: 'Crash 2' }).count(), 1)
+})

@@ -66,7 +66,7 @@ publishedTest('the door starts the film', async (t, { go, page, complaints }) =>
 
 publishedTest('the film of a bug plays to the broken rule', async (t, { go, page, complaints }) => {
   await go('deviations.html')
-  await page.locator('a[href*="acks-outlive-connection"]', { hasText: 'Animation' }).first().click()
+  await page.locator('a[href*="acks-outlive-connection"]', { hasText: 'Step by step' }).first().click()
   await page.locator('.stage').waitFor()
   await page.locator('.time-line input').press('End')
   t.regex(await page.locator('.told').innerText(), /BROADCAST-77/)

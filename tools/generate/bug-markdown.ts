@@ -23,7 +23,7 @@ export function formatBug(bug: ApacheBug, heading: string): string {
   const { name, text, advice, rules, issues, animation } = bug
   const cause = isOpen(bug) ? text : text.split(/(?<=\.) (?=[A-Z\d])/)[0]!
   const sources = [...rules, ...issues.map((issue) => `[${issue}](${issueAddress(issue)})`)].join(', ')
-  const play = animation === undefined ? '' : ` [Animation](${animation}).`
+  const play = animation === undefined ? '' : ` [Step by step](${animation}).`
   const remedy = advice === 'We know of no workaround.' ? '' : ` **Advice:** ${advice}`
   return `${heading} ${name}\n\n${cause}${remedy}\n\n${formatReleases(bug)} (${sources}).${play}`
 }

@@ -92,7 +92,9 @@ export const layers = [
   'src/site/io',
   'src/site/animation',
   'src/site/run',
+  'src/site/trace',
   'src/site',
+  'src/site/explorer',
   'src/site/browser',
   'src/cli',
   // developers' tools

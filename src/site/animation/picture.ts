@@ -89,8 +89,8 @@ export interface Picture {
   readonly reconfigs?: readonly string[]
   /** The znodes, in pictures of clients. */
   readonly tree?: readonly Znode[]
-  /** The changes of the last step, for models without their own picture. */
-  readonly facts?: readonly string[]
+  /** Neither the writes nor the znodes are known. */
+  readonly hidesData?: true
   /** Clients of a recipe side by side, instead of the other fields. */
   readonly recipe?: RecipePicture
 }

@@ -2,12 +2,12 @@
 import type { ServerPicture } from './picture.js'
 
 export function roleText(server: ServerPicture): string {
-  const { name, machine, role, epoch, leader, vote, isServing, isSilent, countdown: timeout } = server
-  if (machine === 'model') return name
+  const { name, role, epoch, leader, vote, isServing, isSilent, countdown: timeout } = server
   if (server.isDamaged === true) return `${roleText({ ...server, isDamaged: false })}, damaged`
   if (isSilent === true) return 'no network'
   if (timeout !== undefined) return role === 'leading' ? 'lacks a quorum' : 'hears nothing'
   const noVote = server.members?.split(' ').includes(name) === false ? ', no vote' : ''
+  const whom = leader === null ? '' : ` ${leader + 1}`
   switch (role) {
     case 'down':
       return 'down'
@@ -17,8 +17,8 @@ export function roleText(server: ServerPicture): string {
       if (!isServing) return 'starts to lead'
       return epoch === 0 ? 'serves' : `leads epoch ${epoch}${noVote}`
     case 'following':
-      return `follows ${(leader ?? 0) + 1}${noVote}`
+      return `follows${whom}${noVote}`
     case 'observing':
-      return `observes ${(leader ?? 0) + 1}`
+      return `observes${whom}`
   }
 }

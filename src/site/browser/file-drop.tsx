@@ -8,7 +8,7 @@ interface FileDropProps {
   /** As in `accept`: `.txt,.json`. */
   readonly accept: string
   /** Its errors are shown to the user. */
-  open(text: string, name: string): void
+  open(text: string, name: string): void | Promise<void>
 }
 
 export function FileDrop({ label, accept, open }: FileDropProps) {
@@ -16,7 +16,7 @@ export function FileDrop({ label, accept, open }: FileDropProps) {
     const [file] = files ?? []
     if (file === undefined) return
     try {
-      open(decodeText(new Uint8Array(await file.arrayBuffer())), file.name)
+      await open(decodeText(new Uint8Array(await file.arrayBuffer())), file.name)
     } catch (error) {
       alert((error as Error).message)
     }

@@ -1,12 +1,15 @@
 /** The animation of a counterexample's file, on the variant that it names. */
 import { readScenario } from '../../../src/check/files/counterexample-scenario.js'
-import { shippedVariants, operationVariants } from '../../../src/check/variants/shipped-variants.js'
 import { counterexampleStory } from '../../../src/site/animation/opened/counterexample-story.js'
+import { findVariant } from '../../../src/site/explorer/shipped-variants.js'
 
-export function animated(text: string, file: string) {
+/** Null if its model has no animation. */
+export function tryToAnimate(text: string, file: string) {
   const counterexample = readScenario(text, file)
-  const id = counterexample.request.variant?.replace(/^.*\/|\.ts$/g, '')
-  const variant = [...shippedVariants, ...operationVariants].find((each) => each.id === id)
-  const { maker, scenes } = counterexampleStory(counterexample, variant)
+  const story = counterexampleStory(counterexample, findVariant(counterexample.request.variant))
+  if (story === null) return null
+  const { maker, scenes } = story
   return { steps: counterexample.steps.length, frames: maker.animation.frames, scenes, end: maker.end, maker }
 }
+
+export const animated = (text: string, file: string) => tryToAnimate(text, file)!

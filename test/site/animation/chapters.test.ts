@@ -132,7 +132,7 @@ test('two holders: the shortest way that the checker finds, and only one of them
   const request = { model: 'lock', bounds: { ...Object.fromEntries(usual), alone: true } }
   const page = { request, maxStates: 10_000, now: () => performance.now(), onProgress: () => {} }
   const { found } = await exploreAlone(lock.make(request.bounds, undefined), page)
-  const { maker } = counterexampleStory(found!)
+  const { maker } = counterexampleStory(found!)!
   const texts = maker.animation.frames.slice(1).map(({ text }) => text)
   // The chapter also says what each step leads to.
   const chapter = [0, 1, 2].map(textsOf).join('\n').split('\n')

@@ -13,7 +13,7 @@ import { lostWrites } from '../../../src/site/animation/lost-writes.js'
 import { counterexampleStory } from '../../../src/site/animation/opened/counterexample-story.js'
 import { tellEnding } from '../../../src/site/animation/opened/tell-ending.js'
 import { Player } from '../../../src/site/animation/player.js'
-import { animated } from './animated-counterexample.js'
+import { tryToAnimate } from './animated-counterexample.js'
 import { wrongCaptions } from './compare-captions.js'
 
 /** Does what an ending says, and lets the animation play for some seconds after each command. */
@@ -54,9 +54,9 @@ function falsehoods(story: Story): readonly string[] {
 
 test('every known bug of an ensemble has true captions and a true ending', (t) => {
   for (const name of readdirSync('docs/bugs').filter((each) => each.endsWith('.txt'))) {
-    const story = animated(readFileSync(`docs/bugs/${name}`, 'utf8'), name)
-    const { recipe, facts } = story.frames.at(-1)!.picture
-    if (recipe === undefined && facts === undefined) t.deepEqual(falsehoods(story), [], name)
+    const story = tryToAnimate(readFileSync(`docs/bugs/${name}`, 'utf8'), name)
+    if (story !== null && story.frames.at(-1)!.picture.recipe === undefined)
+      t.deepEqual(falsehoods(story), [], name)
   }
 })
 
@@ -72,7 +72,7 @@ for (const id of ['zookeeper-3911', 'zookeeper-4785', 'acks-outlive-connection']
     const story = counterexampleStory(
       (await exploreAlone(model.make(bounds, variant), options)).found!,
       variant,
-    )
+    )!
     t.regex(story.scenes.at(-1)!.text, /every server ends up without the write/)
     t.deepEqual(falsehoods(story), [])
   })

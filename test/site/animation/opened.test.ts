@@ -86,8 +86,7 @@ test('a film in which any server wins a tie says so at its beginning', (t) => {
 test('servers whose members change are on the common stage, each with its own list', (t) => {
   const file = 'docs/bugs/pending-members-activated.txt'
   const { frames, scenes } = animated(readFileSync(file, 'utf8'), file)
-  const { servers, facts } = frames.at(-1)!.picture
-  t.is(facts, undefined)
+  const { servers } = frames.at(-1)!.picture
   t.deepEqual(
     servers.map(({ members }) => members),
     ['1 2', '1 2', '3'],

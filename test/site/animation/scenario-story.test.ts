@@ -28,6 +28,8 @@ test('every scenario of clients and of elections is a film', (t) => {
       const { maker, scenes } = scenarioStory(text, `scenario.${subsystem}.${name}`)
       t.true(maker.animation.frames.length > 3, name)
       t.true(scenes[0]!.text !== '', name)
+      const { servers } = maker.animation.frames.at(-1)!.picture
+      if (servers.length === 1 && subsystem !== 'election') t.is(roleText(servers[0]!), 'serves', name)
     }
 })
 

@@ -1,6 +1,7 @@
 /** Builds the model checker's ensemble models without bounds on events, so that an animation can run for ever. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { ModelRequest } from '../../../check/model/counterexample.js'
+import { withDefaults } from '../../../check/model/model-options.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { builtInModels } from '../../../check/models/built-in-models.js'
 
@@ -18,8 +19,7 @@ const endless = {
 /** @param bounds of the ensemble's size; events are unlimited */
 export function endlessModel(name: string, bounds: ModelRequest['bounds'], variant?: Variant): AnyModel {
   const model = builtInModels.find((each) => each.name === name)!
-  const usual = Object.entries(model.bounds).map(([bound, { default: value }]) => [bound, value])
   const limits = Object.entries(endless).filter(([bound]) => bound in model.bounds)
-  const all = { ...Object.fromEntries(usual), ...bounds, ...Object.fromEntries(limits) }
+  const all = { ...withDefaults(model.bounds), ...bounds, ...Object.fromEntries(limits) }
   return model.make(all, variant).plain
 }

@@ -10,7 +10,6 @@ import type { EnsembleAction } from '../ensemble/natural-pace.js'
 import type { Animator } from '../animator.js'
 import { modelForReaders } from '../recipes/recipe-model.js'
 import { RecipeAnimation } from '../recipes/recipe-animation.js'
-import { animationOfSteps } from './steps-animation.js'
 import { tellEnding } from './tell-ending.js'
 import { capitalize } from '../../../base/text/capitalize.js'
 
@@ -25,15 +24,24 @@ const ensembles = [
   'refinement',
 ]
 
-/** @param about what the file says of a path that breaks no rule: `An unanswered write survives: the leader crashes` */
-export function counterexampleStory(counterexample: Counterexample, variant?: Variant, about = ''): Story {
+/**
+ * Null for a model that no animation depicts truly: one that is neither an ensemble nor a recipe.
+ * @param about what the file says of a path that breaks no rule: `An unanswered write survives: the leader crashes`
+ */
+export function counterexampleStory(
+  counterexample: Counterexample,
+  variant?: Variant,
+  about = '',
+): Story | null {
   const { steps, opening } = counterexample
   const isAllowed = counterexample.violation.rule === nothingBroken.rule
-  const [, shown = 'A path that breaks no rule', happens = ''] = /^(.*?): (.*)$/.exec(about) ?? []
+  const [, shown = 'A path that breaks no rule', happens = ''] =
+    /^(?![A-Z]+-\d)(.*?): (.*)$/.exec(about) ?? []
   const isEnsemble = ensembles.includes(counterexample.request.model)
   const maker = isEnsemble
     ? animationOfEnsemble(counterexample, variant)
-    : (animationOfRecipe(counterexample, variant) ?? animationOfSteps(counterexample))
+    : animationOfRecipe(counterexample, variant)
+  if (maker === null) return null
   const { frames } = maker.animation
   const begins = opening?.steps ?? 0
   const hasBeginning = begins > 0 && begins < steps.length
@@ -156,11 +164,8 @@ const consequences: Readonly<Record<string, string>> = {
   'BROADCAST-81': 'a server restarts with data that never existed',
   'BROADCAST-82': 'a server gets a message that it can’t handle',
   'BROADCAST-87': 'working servers get no leader',
-  'CLIENT-62': 'writes take effect in the wrong order',
-  'CLIENT-64': 'a client mixes two sessions up',
   'COUNTER-20': 'an addition counts twice',
   'ELECTION-87': 'a server never finds a leader',
-  'FILES-46': 'a server restarts with other data than it had',
   'LOCK-41': 'two clients can hold the same lock',
   'LOCK-44': 'nobody can get the lock any more',
   'LOCK-45': 'a client waits for its own lock',
@@ -177,8 +182,6 @@ const consequences: Readonly<Record<string, string>> = {
   'RESTORATION-80': 'a server misses the restored data',
   'SEMAPHORE-30': 'more clients have a lease than may',
   'SEMAPHORE-33': 'a client takes two leases',
-  'SERVICE-28': 'a request takes effect twice',
-  'SERVICE-70': 'a server can’t start again',
   'VALUE-21': 'a client never learns the newest value',
 }
 

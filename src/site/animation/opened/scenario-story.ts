@@ -8,7 +8,7 @@ import { drawEnsemble, type EnsembleState } from '../ensemble/ensemble-picture.j
 import { followMessages, type FlightsByChannel } from '../ensemble/follow-messages.js'
 import { narrate } from '../ensemble/narrate.js'
 import type { Flight, Frame } from '../picture.js'
-import { animationOfSteps } from './steps-animation.js'
+import { animationOfClientScenario } from './client-scenario-animation.js'
 import { RecordedAnimation } from './recorded-animation.js'
 import { capitalize } from '../../../base/text/capitalize.js'
 
@@ -20,7 +20,7 @@ export function scenarioStory(text: string, file: string): Story {
     election !== undefined
       ? animationOfElection(election)
       : model === undefined
-        ? animationOfSteps({ processes, steps })
+        ? animationOfClientScenario(processes, steps)
         : new EnsembleAnimation(model, start)
   if (maker instanceof EnsembleAnimation) for (const { action } of steps) maker.take(action as EnsembleAction)
   const { frames } = maker.animation
@@ -68,10 +68,8 @@ const isReconfig = (action: EnsembleAction): boolean =>
   action.kind === 'world' && (action.action as { readonly do: string }).do === 'reconfigure'
 
 /** `scenario.ensemble.late-follower.txt` is called `Late follower`. */
-function titleOf(file: string): string {
-  const words = file.replace(/^scenario\.[a-z]+\.|\.txt$/g, '').replaceAll('-', ' ')
-  return capitalize(words)
-}
+const titleOf = (file: string): string =>
+  capitalize(file.replace(/^scenario\.[a-z]+\.|\.txt$/g, '').replaceAll('-', ' '))
 
 /** Captions for the environment's actions in the election model, other than start and crash. `led`: the server was leading. */
 const causes: Readonly<Record<string, (sid: number, led: boolean) => string>> = {
@@ -87,7 +85,7 @@ const causes: Readonly<Record<string, (sid: number, led: boolean) => string>> = 
 /** Seconds between two steps. */
 const pause = 1.2
 
-/** Animations the steps of an election's scenario. */
+/** Animates the steps of an election's scenario. */
 function animationOfElection(steps: readonly ElectionStep[]): RecordedAnimation {
   let flights: readonly Flight[] = []
   let onTheirWay: FlightsByChannel = new Map()

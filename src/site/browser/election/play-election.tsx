@@ -1,9 +1,16 @@
 /** An interactive election: users set each server's zxid, start and crash servers, and see the votes. */
 import { render } from 'preact'
 import { isValue, type ShownPart, type ShownState, type ShownValue } from '../../../check/model/shown.js'
-import { PathPanes, type Position, usePosition } from '../explorer/path-panes.js'
+import { PathPanes, usePosition } from '../explorer/path-panes.js'
 import { StateView } from '../explorer/state-view.js'
-import { chooseAll, cutAt, startOf, type WalkedPath, within } from '../explorer/walked-path.js'
+import {
+  cutAt,
+  type Position,
+  readPosition,
+  startOf,
+  type WalkedPath,
+  writePosition,
+} from '../../explorer/walked-path.js'
 import { CandidatesForm } from './candidates-form.js'
 import {
   type Candidate,
@@ -24,18 +31,11 @@ interface ElectionPosition extends Position {
 function playedAt(hash: string): ElectionPosition {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const candidates = readCandidates(fields.get('zxids') ?? '0.0.0')
-  const choices = (fields.get('path') ?? '').split('.').filter((text) => /^\d+$/.test(text))
-  const walked = chooseAll(startOf(electionOf(candidates)), choices.map(Number))
-  const at = within(walked, Number(/^\d+$/.exec(fields.get('at') ?? '')?.[0] ?? Infinity))
-  return { candidates, walked, at, about: null }
+  return { candidates, ...readPosition(electionOf(candidates), fields), about: null }
 }
 
-function writeAddress({ candidates, walked: { choices }, at }: ElectionPosition): string {
-  const fields = new URLSearchParams({ zxids: writeCandidates(candidates) })
-  if (choices.length > 0) fields.set('path', choices.join('.'))
-  if (at !== choices.length) fields.set('at', String(at))
-  return `#${fields.toString()}`
-}
+const writeAddress = (played: ElectionPosition): string =>
+  writePosition(played, new URLSearchParams({ zxids: writeCandidates(played.candidates) }))
 
 function ElectionPage({ first }: { first: ElectionPosition }) {
   const { shown: played, setShown: setPlayed, go, state, before } = usePosition(first, playedAt, writeAddress)
@@ -77,7 +77,6 @@ function ElectionPage({ first }: { first: ElectionPosition }) {
           />
         </label>
       </div>
-      {about !== null && <p class="remark">{about}</p>}
       <PathPanes
         walked={walked}
         at={at}
@@ -103,6 +102,8 @@ function ElectionPage({ first }: { first: ElectionPosition }) {
             goOn(started === here ? doTo(here, 'crash', server) : started)
           }}
         />
+        {/* Above the table, it would move the button that the reader is about to click. */}
+        {about !== null && <p class="remark">{about}</p>}
         <StateView state={heardIn(state)} before={before && heardIn(before)} />
       </PathPanes>
     </>

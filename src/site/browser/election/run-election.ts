@@ -1,5 +1,5 @@
 /** Runs the model of the interactive election page until it is quiescent. All notifications are delivered before any timer fires. */
-import { choose, type WalkedPath } from '../explorer/walked-path.js'
+import { choose, type WalkedPath } from '../../explorer/walked-path.js'
 
 /** Steps that happen by themselves, by priority: a server leaves its leader only when no server is about to join it. */
 const ordinary = ['deliver', 'SETTLE', 'look']

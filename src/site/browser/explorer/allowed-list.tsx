@@ -1,7 +1,7 @@
 /** The state explorer's list of enabled actions, as buttons in groups: clients, service, faults. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { RuleLinks } from './rule-links.js'
-import type { AllowedStep } from './walked-path.js'
+import type { AllowedStep } from '../../explorer/walked-path.js'
 
 interface AllowedProps {
   readonly allowed: readonly AllowedStep[]

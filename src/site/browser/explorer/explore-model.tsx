@@ -1,26 +1,18 @@
 /** The entry point of the state explorer's first tab: renders the model or counterexample that the URL names. */
 import { render } from 'preact'
-import { readAddress } from './address.js'
-import { ExplorerPage, type PageState, shownAt, shownOf } from './explorer-page.js'
+import { readAddress, type ShownPath } from '../../explorer/address.js'
+import { within } from '../../explorer/walked-path.js'
 import { emptied, fetchOpened } from '../dom.js'
-import { openServed } from './open-file.js'
-import { loadRecipe } from './own-recipe.js'
-import { loadVariant, setupOf } from './own-variant.js'
-import { within } from './walked-path.js'
+import { ExplorerPage } from './explorer-page.js'
+import { loadOwnFiles, openFile } from './own-files.js'
 
-async function named(): Promise<PageState> {
+async function named(): Promise<ShownPath> {
   const given = new URLSearchParams(location.hash.slice(1))
-  await loadVariant(given.get('variant'))
-  await loadRecipe(given.get('model'))
-  const address = readAddress(location.hash)
-  if (address.file !== undefined) {
-    const state = shownOf(await openServed(await fetchOpened(address.file), address.file))
-    const at = Number(given.get('at') ?? 0)
-    return { ...state, at: within(state.walked, Number.isInteger(at) ? at : 0) }
-  }
-  // A variant without a model is shown with its own model and bounds.
-  const setup = given.has('model') ? null : setupOf(given.get('variant') ?? '')
-  return shownAt(setup === null ? address : { ...address, setup })
+  await loadOwnFiles(given.get('model'), given.get('variant'))
+  const file = given.get('file')
+  if (file === null) return readAddress(location.hash)
+  const opened = await openFile(await fetchOpened(file), file)
+  return { ...opened, at: within(opened.walked, Math.trunc(Number(given.get('at'))) || 0) }
 }
 
 render(<ExplorerPage first={await named()} />, emptied())

@@ -5,7 +5,7 @@ import { clientsIn, findTaken, type RunningMachine, runningIn } from '../../run/
 import { reveal } from '../dom.js'
 import { enlarge } from '../enlarge-drawing.js'
 import { lightUp, useFullDiagram } from '../lit-diagram.js'
-import { pictureAt, type WalkedPath } from './walked-path.js'
+import { pictureAt, type WalkedPath } from '../../explorer/walked-path.js'
 
 const fullDiagramOf = (machine: string): string =>
   machine === 'leader' || machine === 'follower' ? 'leader-and-follower' : machine

@@ -12,13 +12,14 @@ import { useArrowKeys } from './arrow-keys.js'
 import { reveal } from '../dom.js'
 import { marks } from '../step-marks.js'
 import { RuleLinks } from './rule-links.js'
-import { allowedAfter, choose, cutAt, type WalkedPath, within } from './walked-path.js'
-
-export interface Position {
-  readonly walked: WalkedPath
-  /** The step that is shown. */
-  readonly at: number
-}
+import {
+  allowedAfter,
+  choose,
+  cutAt,
+  type Position,
+  type WalkedPath,
+  within,
+} from '../../explorer/walked-path.js'
 
 /** Keeps what a page shows in its address, and lets the arrow keys move along the path. */
 export function usePosition<Shown extends Position>(

@@ -1,9 +1,14 @@
 /** The form for the model, its bounds and a variant. */
 import { builtInModels } from '../../../check/models/built-in-models.js'
-import type { ModelOption } from '../../../check/model/model-options.js'
-import { setupOf } from './own-variant.js'
-import { type Setup, builtInModelOf, usualSetup, variantsOf } from './setup.js'
-import { variants } from './shipped-variants.js'
+import { changedMachines, type ModelOption } from '../../../check/model/model-options.js'
+import {
+  type Setup,
+  builtInModelOf,
+  setupOfVariant,
+  usualSetup,
+  withoutVariant,
+} from '../../explorer/setup.js'
+import { findVariant, variants } from '../../explorer/shipped-variants.js'
 
 export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Setup) => void }) {
   const builtIn = builtInModelOf(setup.model)
@@ -23,10 +28,12 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
         variant{' '}
         <select
           value={setup.variant ?? ''}
-          onChange={(event) => change(setupOf(event.currentTarget.value) ?? { ...setup, variant: null })}
+          onChange={({ currentTarget: { value } }) =>
+            change(value === '' ? withoutVariant(setup) : setupOfVariant(value))
+          }
         >
           <option value="">the unchanged spec</option>
-          {variantsOf(setup.model).map((id) => (
+          {variantsOf(setup).map((id) => (
             <option value={id}>{id}</option>
           ))}
         </select>
@@ -43,7 +50,7 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
               key={`${builtIn.name} ${name}`}
               name={name}
               bound={bound}
-              value={setup.bounds[name] ?? bound.default}
+              value={(setup.bounds[name] as number | boolean | undefined) ?? bound.default}
               change={(value) => withBound(name, value)}
             />
           ))}
@@ -53,9 +60,19 @@ export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Set
   )
 }
 
+/** The variants that a model is made for, and the chosen one. */
+function variantsOf({ model, variant: chosen }: Setup): readonly string[] {
+  const { machines } = builtInModelOf(model)
+  return [...variants]
+    .filter(
+      ([name, variant]) => name === chosen || changedMachines(variant).some((id) => machines.includes(id)),
+    )
+    .map(([name]) => name)
+}
+
 /** Explains the model and the variant. */
 export function SetupAbout({ setup: { model, variant } }: { setup: Setup }) {
-  const changed = variant === null ? undefined : variants.get(variant)
+  const changed = findVariant(variant)
   return (
     <p class="about">
       <b>{model}</b>: {builtInModelOf(model).about}.

@@ -1,11 +1,9 @@
 /** A Preact hook that runs the model checker in a Web Worker, and reports its progress and verdict. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { Counterexample } from '../../../check/model/counterexample.js'
-import type { CheckAnswer, CheckRequest } from './check-request.js'
-import type { Setup } from './setup.js'
-
-/** The maximum of distinct states in a page: some seconds, and some 100 MB. */
-const maxStates = 2_000_000
+import { canonical } from '../../../check/values/canonical.js'
+import type { CheckAnswer } from '../../explorer/check-setup.js'
+import { type JudgedPath, openFound } from '../../explorer/judged-path.js'
+import type { Setup } from '../../explorer/setup.js'
 
 interface RunningCheck {
   /** Null before the first check. */
@@ -16,36 +14,41 @@ interface RunningCheck {
 }
 
 /** @param show is called with the counterexample, if there is one */
-export function useCheck(setup: Setup, show: (found: Counterexample) => void): RunningCheck {
+export function useCheck(setup: Setup, show: (found: JudgedPath) => void): RunningCheck {
   const worker = useRef<Worker | null>(null)
   const [answer, setAnswer] = useState<CheckAnswer | null>(null)
   const end = () => {
     worker.current?.terminate()
     worker.current = null
   }
-  // The verdict belongs to one setup.
+  // A verdict belongs to one setup, and to that of its counterexample, which may have no symmetry.
+  const foundWith = useRef('')
   useLayoutEffect(() => {
-    setAnswer(null)
+    if (canonical(setup) !== foundWith.current) setAnswer(null)
+    foundWith.current = ''
     return end
-  }, [JSON.stringify(setup)])
+  }, [canonical(setup)])
   return {
     answer,
-    isRunning: answer !== null && answer.verdict === undefined && worker.current !== null,
+    isRunning: answer !== null && answer.verdict === undefined,
     start() {
       end()
       const running = new Worker('check-worker.js', { type: 'module' })
       worker.current = running
-      setAnswer({ generated: 0, distinct: 0, depth: 0 })
+      setAnswer({ distinct: 0 })
       running.onmessage = ({ data }: MessageEvent<CheckAnswer>) => {
         setAnswer(data)
         if (data.verdict !== undefined) end()
-        if (data.found !== undefined) show(data.found)
+        if (!data.found) return
+        const found = openFound(data.found)
+        if (canonical(found.setup) !== canonical(setup)) foundWith.current = canonical(found.setup)
+        show(found)
       }
       running.onerror = ({ message }) => {
-        setAnswer({ generated: 0, distinct: 0, depth: 0, verdict: 'failed', why: message })
+        setAnswer({ distinct: 0, verdict: 'failed', words: `failed: ${message}` })
         end()
       }
-      running.postMessage({ setup, maxStates } satisfies CheckRequest)
+      running.postMessage(setup)
     },
     stop() {
       end()

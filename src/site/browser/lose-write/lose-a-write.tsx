@@ -1,11 +1,11 @@
 /** The page that searches for a way to lose a write. `#variant=ID` switches on a bug. */
 import { render } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { Counterexample } from '../../../check/model/counterexample.js'
 import { counterexampleStory } from '../../animation/opened/counterexample-story.js'
 import type { Player } from '../../animation/player.js'
-import type { CheckAnswer } from '../explorer/check-request.js'
-import { variants } from '../explorer/shipped-variants.js'
+import type { CheckAnswer } from '../../explorer/check-setup.js'
+import type { JudgedPath } from '../../explorer/judged-path.js'
+import { variants } from '../../explorer/shipped-variants.js'
 import { useCheck } from '../explorer/use-check.js'
 import { playerAt } from '../../animation/player-address.js'
 import { WatchPage } from '../watch/watch-page.js'
@@ -16,9 +16,9 @@ import { emptied } from '../dom.js'
 function LoseWritePage({ first }: { readonly first: string | null }) {
   const [variant, setVariant] = useState(first)
   const [player, setPlayer] = useState<Player | null>(null)
-  const play = (found: Counterexample): void => {
+  const play = ({ counterexample: found }: JudgedPath): void => {
     const fields = new URLSearchParams(location.hash.slice(1))
-    const shown = playerAt(counterexampleStory(found, variants.get(variant ?? '')), fields)
+    const shown = playerAt(counterexampleStory(found, variants.get(variant ?? ''))!, fields)
     // The animation begins where the client writes.
     if (found.opening !== undefined && !fields.has('at')) shown.toScene(1)
     setPlayer(shown)
@@ -66,11 +66,11 @@ function LoseWritePage({ first }: { readonly first: string | null }) {
   )
 }
 
-function Answer({ answer: { verdict, distinct, why, found } }: { readonly answer: CheckAnswer }) {
+function Answer({ answer: { verdict, distinct, words, found } }: { readonly answer: CheckAnswer }) {
   const count = distinct.toLocaleString('en')
-  if (why !== undefined) return <span class="verdict failed">The search failed: {why}</span>
+  if (verdict === 'failed') return <span class="verdict failed">{words}</span>
   if (verdict === undefined) return <span>{count} situations so far</span>
-  if (found !== undefined)
+  if (found)
     return (
       <span class="verdict violated">
         <b>Yes</b>, in {found.steps.length} steps. No way is shorter. Play it below.

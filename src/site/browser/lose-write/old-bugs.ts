@@ -1,5 +1,5 @@
 /** The choices of `lose-a-write.tsx`: bugs of Apache's releases that lose a write with three servers, one crash and two leaders. */
-import { type Setup, usualSetup } from '../explorer/setup.js'
+import { type Setup, usualSetup } from '../../explorer/setup.js'
 
 interface OldBug {
   /** The variant's id; null for the protocol without a bug. */
@@ -33,7 +33,9 @@ export const oldBugs: readonly OldBug[] = [
 ]
 
 /** Small enough to be searched completely in a page, and large enough for each of the bugs. */
+const size = { epochs: 2, transactions: 1, crashes: 1, history: 1 }
+
 export function setupWith(variant: string | null): Setup {
   const { model, bounds } = usualSetup('ensemble')
-  return { model, variant, bounds: { ...bounds, epochs: 2, transactions: 1, crashes: 1, history: 1 } }
+  return { model, bounds: { ...bounds, ...size }, ...(variant !== null && { variant }) }
 }

@@ -56,7 +56,7 @@ export function ServerView({ server, at, radius, place, isActor, isSelected, sel
           />
         )}
         <text class="sid" dy="0.35em">
-          {machine === 'model' ? '' : name}
+          {name}
         </text>
         <text class="role" y={radius + 22}>
           {roleText(server)}

@@ -12,13 +12,14 @@ interface TableProps {
 const line = 19
 const block = 20
 
-export function TableView({ picture: { tree, facts, committed, servers }, layout: { table } }: TableProps) {
+export function TableView({
+  picture: { tree, hidesData, committed, servers },
+  layout: { table },
+}: TableProps) {
   return (
     <g class="table" transform={`translate(${table.x} ${table.y})`}>
       <ellipse rx={table.width / 2} ry={table.height / 2} />
-      {facts !== undefined ? (
-        <Facts facts={facts} width={table.width * 0.8} height={table.height * 0.8} />
-      ) : tree !== undefined ? (
+      {hidesData ? null : tree !== undefined ? (
         <Tree tree={tree} />
       ) : (
         <Committed writes={committed} lost={lostWrites({ committed, servers })} />
@@ -85,22 +86,3 @@ function Tree({ tree }: { readonly tree: readonly Znode[] }) {
     </>
   )
 }
-
-/** The changes of a step, one a line. */
-const Facts = ({
-  facts,
-  width,
-  height,
-}: {
-  readonly facts: readonly string[]
-  readonly width: number
-  readonly height: number
-}) => (
-  <foreignObject x={-width / 2} y={-height / 2} width={width} height={height}>
-    <div class="facts">
-      {facts.map((fact) => (
-        <p key={fact}>{fact}</p>
-      ))}
-    </div>
-  </foreignObject>
-)

@@ -8,9 +8,8 @@ import { counterexampleStory } from '../../animation/opened/counterexample-story
 import { postmortemStory } from '../../animation/opened/postmortem-story.js'
 import { scenarioStory } from '../../animation/opened/scenario-story.js'
 import { traceStory } from '../../animation/opened/trace-story.js'
-import { openServed } from '../explorer/open-file.js'
-import { loadVariant } from '../explorer/own-variant.js'
-import { variants } from '../explorer/shipped-variants.js'
+import { loadOwnFiles, openFile } from '../explorer/own-files.js'
+import { findVariant } from '../../explorer/shipped-variants.js'
 import { detectKind } from '../../file-kind.js'
 import { fetchOpened } from '../dom.js'
 import { scenarioSource } from '../../scenario-links.js'
@@ -33,7 +32,7 @@ export async function readWatched(hash: string): Promise<CurrentAnimation> {
   const file = fields.get('file')
   if (file !== null) {
     const variant = fields.get('variant')
-    await loadVariant(variant)
+    await loadOwnFiles(null, variant)
     const { story, ...about } = await openStory(file)
     return {
       source: { file, ...(variant === null ? {} : { variant }) },
@@ -69,20 +68,15 @@ async function openStory(file: string): Promise<OpenedStory> {
   if (kind === 'post-mortem') return { story: postmortemStory(text), details: `opened/${name}` }
   if (kind === 'scenario')
     return { story: scenarioStory(text, file), details: scenarioSource(file) ?? `opened/${name}` }
-  const { counterexample, setup, remark } = await openServed(text, file)
-  const { variant } = counterexample.request
-  if (variant !== undefined && setup.variant === null)
-    throw new Error(`${file} needs the variant ${variant}, which is missing`)
-  try {
-    const story = counterexampleStory(
-      counterexample,
-      variants.get(setup.variant ?? ''),
-      /^# (.*)$/m.exec(text)?.[1],
-    )
-    return { story, details: scenarioSource(file) ?? `explorer.html#file=${name}` }
-  } catch (error) {
-    throw remark === null ? error : new Error(remark)
-  }
+  const { counterexample, setup, verdict, words, remark } = await openFile(text, file)
+  if (remark !== undefined) throw new Error(`${remark} ${words}`)
+  const details = `explorer.html#file=${name}${setup.variant ? `&variant=${encodeURIComponent(setup.variant)}` : ''}`
+  const story = counterexampleStory(counterexample, findVariant(setup.variant), /^# (.*)$/m.exec(text)?.[1])
+  // The explorer lists the steps of a model that has no animation.
+  if (story === null) return new Promise(() => location.replace(details))
+  if (verdict !== 'undecided') return { story, details }
+  const scenes = story.scenes.with(-1, { ...story.scenes.at(-1)!, outcome: words })
+  return { story: { ...story, scenes }, details, remark: words }
 }
 
 /** The validator of traces is large, so it is loaded on demand. */

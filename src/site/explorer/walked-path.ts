@@ -1,13 +1,13 @@
-/** The state explorer's immutable path through a model, with functions that list the enabled actions, and extend or truncate the path. */
-import type { StepDescription } from '../../../check/model/model.js'
-import type { PathStep } from '../../../check/model/counterexample.js'
-import type { RecipePicture } from '../../../check/model/recipe-picture.js'
-import type { ShownState } from '../../../check/model/shown.js'
-import type { AnyModel } from '../../../check/model/space.js'
-import { ModelWalk, isRefusal } from '../../../check/replay/model-walk.js'
-import { isSameState } from '../../../check/replay/same-step.js'
-import { canonical } from '../../../check/values/canonical.js'
-import { phraseStep } from '../../run/model-phrases.js'
+/** The state explorer's immutable path through a model, with functions that list the enabled actions, extend or truncate the path, and keep it in a URL. */
+import type { StepDescription } from '../../check/model/model.js'
+import type { PathStep } from '../../check/model/counterexample.js'
+import type { RecipePicture } from '../../check/model/recipe-picture.js'
+import type { ShownState } from '../../check/model/shown.js'
+import type { AnyModel } from '../../check/model/space.js'
+import { ModelWalk, isRefusal } from '../../check/replay/model-walk.js'
+import { isSameState } from '../../check/replay/same-step.js'
+import { canonical } from '../../check/values/canonical.js'
+import { phraseStep } from '../run/model-phrases.js'
 
 export interface WalkedPath {
   readonly model: AnyModel
@@ -20,6 +20,12 @@ export interface WalkedPath {
   readonly phrases: readonly string[]
   /** Each step's index among the enabled actions of its state. The URL stores these. */
   readonly choices: readonly number[]
+}
+
+export interface Position {
+  readonly walked: WalkedPath
+  /** The step that is shown. */
+  readonly at: number
 }
 
 export interface AllowedStep {
@@ -98,7 +104,7 @@ const actionsAt = ({ model, states }: WalkedPath): readonly unknown[] =>
   unlessThrown(() => model.actions(states.at(-1))) ?? []
 
 /** Stops at the first invalid choice, because later ones belong to another state. */
-export function chooseAll(walkedPath: WalkedPath, choices: readonly number[]): WalkedPath {
+function chooseAll(walkedPath: WalkedPath, choices: readonly number[]): WalkedPath {
   let path = walkedPath
   for (const number of choices) {
     const next = choose(path, number)
@@ -108,10 +114,10 @@ export function chooseAll(walkedPath: WalkedPath, choices: readonly number[]): W
   return path
 }
 
-/** Takes actions as long as the model allows them. */
-export function follow(walkedPath: WalkedPath, actions: readonly unknown[]): WalkedPath {
+/** Takes the actions of steps as long as the model allows them. */
+export function follow(walkedPath: WalkedPath, steps: readonly PathStep[]): WalkedPath {
   let path = walkedPath
-  for (const action of actions) {
+  for (const { action } of steps) {
     const text = canonical(action)
     const number = actionsAt(path).findIndex((each) => canonical(each) === text)
     // An action that isn't enabled has the index -1, for which `choose` returns the same path.
@@ -123,16 +129,12 @@ export function follow(walkedPath: WalkedPath, actions: readonly unknown[]): Wal
 }
 
 /** The path up to a step. */
-export const cutAt = (
-  { model, start, states, steps, phrases, choices }: WalkedPath,
-  length: number,
-): WalkedPath => ({
-  model,
-  start,
-  states: states.slice(0, length + 1),
-  steps: steps.slice(0, length),
-  phrases: phrases.slice(0, length),
-  choices: choices.slice(0, length),
+export const cutAt = (path: WalkedPath, length: number): WalkedPath => ({
+  ...path,
+  states: path.states.slice(0, length + 1),
+  steps: path.steps.slice(0, length),
+  phrases: path.phrases.slice(0, length),
+  choices: path.choices.slice(0, length),
 })
 
 /** The picture of a recipe's clients. Null for other models, and if the model throws. */
@@ -147,3 +149,18 @@ export const pictureAt = ({ model, states, steps }: WalkedPath, step: number): R
 /** Limits a step's number to the path: from 0, its start, to its last step. */
 export const within = ({ steps }: WalkedPath, step: number): number =>
   Math.max(0, Math.min(step, steps.length))
+
+/** Reads the fields of a URL's fragment. It ignores invalid numbers, because users can type anything. */
+export function readPosition(model: AnyModel, fields: URLSearchParams): Position {
+  const choices = (fields.get('path') ?? '').split('.').filter((text) => /^\d+$/.test(text))
+  const walked = chooseAll(startOf(model, Number(fields.get('start'))), choices.map(Number))
+  return { walked, at: within(walked, Number(/^\d+$/.exec(fields.get('at') ?? '')?.[0] ?? Infinity)) }
+}
+
+/** Adds the position to the page's own fields. @returns the fragment */
+export function writePosition({ walked: { start, choices }, at }: Position, fields: URLSearchParams): string {
+  if (start !== 0) fields.set('start', String(start))
+  if (choices.length > 0) fields.set('path', choices.join('.'))
+  if (at !== choices.length) fields.set('at', String(at))
+  return `#${fields.toString()}`
+}
