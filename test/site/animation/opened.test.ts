@@ -12,8 +12,13 @@ import { Highlights } from '../../../src/site/animation/opened/highlights.js'
 import { Player } from '../../../src/site/animation/player.js'
 import { animationOfMembers } from '../../../src/site/animation/opened/member-trace-animation.js'
 import { traceStory } from '../../../src/site/animation/opened/trace-story.js'
+import { encodeEvent } from '../../../src/server/trace/trace-codec.js'
+import { formatHex } from '../../../src/core/tree/zxid.js'
+import { showServer } from '../../../src/site/trace/describe-event.js'
+import { playTrace } from '../../../src/site/trace/played-trace.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'
 import { wrongCaptions } from './compare-captions.js'
+import { countLeaders } from './impossible-claims.js'
 import { animated } from './animated-counterexample.js'
 
 test('a counterexample begins with its name and what goes wrong, and ends with the broken rule', (t) => {
@@ -162,6 +167,33 @@ test('a simulated ensemble elects a leader, and commits writes', async (t) => {
   t.is(servers.filter(({ role, isServing }) => role === 'leading' && isServing).length, 1)
   t.true(committed.length > 0)
   t.true(maker.animation.flights.some(({ label }) => label === 'PROPOSAL 1'))
+})
+
+test('a trace shows a crashed leader as down, whether it restarts or not, and each server with its own state', async (t) => {
+  const events: TraceEvent[] = []
+  const schedule = drawSchedule(1, { servers: 3, observers: 0, clients: 1, duration: 4000 }, [])
+  const faults = [{ at: 1500, fault: { type: 'crash', sid: 3, kind: 'kill', for: 1500 } } as const]
+  await runSchedule({ ...schedule, faults }, { tracer: (event) => void events.push(event) })
+  const restart = events.findLastIndex(({ seq }) => seq === 1)
+  for (const trace of [events, events.slice(0, restart)]) {
+    const { frames } = animationOfMembers(trace)
+    t.deepEqual(
+      frames.filter(({ picture }) => countLeaders(picture) > 1),
+      [],
+    )
+    const crashes = frames.flatMap(({ text }, at) => (text.includes('crashes') ? at : []))
+    t.deepEqual(
+      crashes.map((at) => [at - 1, at].map((each) => frames[each]!.picture.servers[2]!.role)),
+      [['leading', 'down']],
+    )
+  }
+  const played = playTrace(events.map(encodeEvent).join('\n')).events
+  const { event, state } = played.findLast((each) => each.event.server === 'server.3')!
+  const logged = events.findLast(({ server, input }) => server === 'server.3' && input.type === 'LOGGED')!
+  const zxid = formatHex((logged.input as { zxid?: bigint }).zxid!)
+  t.deepEqual(showServer(event.server, state), {
+    'server.3': { election: 'following', learner: 'broadcast', 'last zxid': zxid },
+  })
 })
 
 test('RECONFIGURATION-24: a change of the servers is applied like other writes', async (t) => {

@@ -17,7 +17,8 @@ const maxClients = 4
 export interface RecordedEvent {
   readonly event: TraceEvent
   readonly rules: readonly string[]
-  readonly tree: Tree
+  /** To save memory, only the events that an animation can show have it: early ones, and highlights. */
+  readonly tree: Tree | undefined
   /** It is an election or a fault, or soon after one. */
   readonly isHighlight?: boolean
 }

@@ -8,6 +8,7 @@ import {
   kindOfPacket,
   plainServer,
 } from '../picture.js'
+import { isOfMember, type MemberEvent } from './member-event.js'
 import type { ElectionInput } from '../../../server/trace/member-input.js'
 
 /** Seconds between two steps; real ones are too quick to see. */
@@ -18,12 +19,14 @@ const maxPause = 1.5
 /** The number of recent writes that a picture keeps for each server. */
 const kept = 40
 
-/** Events that repeat all the time. */
-const routine = ['HALF_TICK', 'PING', 'SYNC', 'REVALIDATE', 'ENSEMBLE', 'RECONFIGURED']
+/** Leaders and learners record each half tick. So many milliseconds without a step mean that a server is down. */
+const maxSilence = 10_000
+
+/** Packets that repeat all the time. */
+const routine = ['PING', 'SYNC', 'REVALIDATE']
 const commits: readonly unknown[] = ['COMMIT', 'COMMITANDACTIVATE']
 const informs: readonly unknown[] = ['INFORM', 'INFORMANDACTIVATE']
 
-type MemberEvent = TraceEvent<'election' | 'learner' | 'leader'>
 type Fields = Readonly<Record<string, unknown>>
 
 /** Its `leader` is a sid, unlike a picture's. */
@@ -41,15 +44,15 @@ export function animationOfMembers(
   events: readonly TraceEvent[],
   shown: ReadonlySet<TraceEvent> = new Set(events),
 ): Animation {
-  const turns = events
-    .filter((event): event is MemberEvent => ['election', 'learner', 'leader'].includes(event.subsystem))
-    .toSorted((a, b) => a.time - b.time)
+  const turns = events.filter(isOfMember).toSorted((a, b) => a.time - b.time)
   const sids = [...new Set(turns.flatMap(membersOf))].sort((a, b) => a - b)
   const servers = new Map(sids.map((sid) => [sid, newServer(sid)]))
   const flights = new Flights(sids)
   // Each write's label, by zxid: 1, 2, … in the order of appearance.
   const writes = new Map<unknown, string>()
   const frames: Frame[] = [frameOf(0, '', null, servers, writes)]
+  const stops = findStops(turns)
+  const shownUntil = turns.findLast((event) => shown.has(event))?.time ?? 0
   let last = turns[0]?.time ?? 0
   for (const event of turns) {
     const server = servers.get(Number(event.instance))!
@@ -57,13 +60,41 @@ export function animationOfMembers(
     last = event.time
     const at = frames.at(-1)!.at + Math.max(gap, waited)
     take(server, event, writes)
-    if (!shown.has(event)) continue
-    flights.follow(server, event, writes, at)
-    if (routine.includes(event.input.type)) continue
-    const text = sentenceOf(server.sid, event, writeOf(event.input, writes))
-    if (text !== null) frames.push(frameOf(at, text, sids.indexOf(server.sid), servers, writes))
+    const add = (text: string, moment: number) =>
+      frames.push(frameOf(moment, text, sids.indexOf(server.sid), servers, writes))
+    if (shown.has(event)) {
+      flights.follow(server, event, writes, at)
+      const text = sentenceOf(server.sid, event, writeOf(event.input, writes))
+      if (text !== null) add(text, at)
+    }
+    if (!stops.has(event)) continue
+    const log = server.log.filter(({ isOnDisk, isApplied }) => isOnDisk || isApplied)
+    Object.assign(server, newServer(server.sid), { epoch: server.epoch, log })
+    if (event.time <= shownUntil)
+      add(`Server ${server.sid} crashes or stops: it records no more steps.`, at + gap)
   }
   return { frames, flights: flights.all }
+}
+
+/**
+ * The last event of each process that has ended, since a crash leaves no record. It shows by a restart, which numbers its events
+ * from 1 again, or by the silence of a server that should count ticks. That of a leader shows as soon as another one leads.
+ */
+function findStops(events: readonly MemberEvent[]): ReadonlySet<TraceEvent> {
+  const [stops, latest] = [new Set<TraceEvent>(), new Map<string, MemberEvent>()]
+  for (const event of events) {
+    const before = latest.get(event.instance)
+    if (before !== undefined && event.seq <= before.seq) stops.add(before)
+    latest.set(event.instance, event)
+  }
+  const successor = events.findLast(
+    ({ subsystem, input }) => subsystem === 'leader' && input.type === 'BEGIN',
+  )
+  for (const event of latest.values()) {
+    const isSilent = event.subsystem !== 'election' && events.at(-1)!.time - event.time > maxSilence
+    if (isSilent || (event.subsystem === 'leader' && event.time < (successor?.time ?? 0))) stops.add(event)
+  }
+  return stops
 }
 
 /** The servers that an event names. */

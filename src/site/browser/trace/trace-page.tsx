@@ -8,8 +8,8 @@ import { FileDrop } from '../file-drop.js'
 import { detectKind } from '../../file-kind.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'
 import type { Rejection } from '../../../compare/traces/rejection.js'
-import { type PlayedTrace, playTrace } from './played-trace.js'
-import { showClients, tellEvent, whoOf } from './describe-event.js'
+import { type PlayedTrace, playTrace } from '../../trace/played-trace.js'
+import { showServer, tellEvent, whoOf } from '../../trace/describe-event.js'
 
 interface OpenedTrace {
   readonly name: string
@@ -57,10 +57,14 @@ function allowedOf(count: number, isCut: boolean): string {
 /** `unread` says why the rest of the file couldn't be read, and `rejection` is the first violation. */
 function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }) {
   const [who, setWho] = useState('')
+  const servers = useMemo(() => [...new Set(events.map(({ event }) => event.server))].sort(), [events])
   const everybody = useMemo(() => [...new Set(events.map(({ event }) => whoOf(event)))], [events])
+  const hasServers = servers.length > 1
   const rows = useMemo(
     () =>
-      events.map((each, at) => ({ ...each, at })).filter(({ event }) => who === '' || whoOf(event) === who),
+      events
+        .map((each, at) => ({ ...each, at }))
+        .filter(({ event }) => ['', event.server, whoOf(event)].includes(who)),
     [events, who],
   )
   const [row, setRow] = useState(Math.max(0, rows.length - 1))
@@ -92,7 +96,7 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
               }}
             >
               <option value="">all</option>
-              {everybody.map((name) => (
+              {[...(hasServers ? servers : []), ...everybody].map((name) => (
                 <option value={name}>{name}</option>
               ))}
             </select>
@@ -101,6 +105,7 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
             <table>
               <thead>
                 <tr>
+                  {hasServers && <th>server</th>}
                   <th>event</th>
                   <th>ms</th>
                   <th>subject</th>
@@ -115,6 +120,7 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
                     aria-current={from + index === row ? 'step' : undefined}
                     onClick={() => setRow(from + index)}
                   >
+                    {hasServers && <td>{event.server}</td>}
                     <td>{event.seq}</td>
                     <td>{event.time - begin}</td>
                     <td>{whoOf(event)}</td>
@@ -131,8 +137,8 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
           <h2>{chosen === undefined ? 'No events' : `After event ${chosen.event.seq}`}</h2>
           {chosen !== undefined && (
             <StateView
-              state={showClients(chosen.state)}
-              before={chosen.before && showClients(chosen.before)}
+              state={showServer(chosen.event.server, chosen.state)}
+              before={chosen.before && showServer(chosen.event.server, chosen.before)}
             />
           )}
         </section>

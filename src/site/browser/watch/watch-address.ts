@@ -82,15 +82,9 @@ async function openStory(file: string): Promise<OpenedStory> {
 /** The validator of traces is large, so it is loaded on demand. */
 async function openTrace(text: string): Promise<OpenedStory> {
   await import('../trace/buffer-here.js')
-  const { playTrace } = await import('../trace/played-trace.js')
+  const { playTrace } = await import('../../trace/played-trace.js')
   const { events, rejection, unread } = playTrace(text)
   if (events.length === 0 && unread !== null) throw new Error(unread)
-  const recorded = events.map(({ event, rules, tree, isHighlight }) => ({
-    event,
-    rules,
-    isHighlight,
-    tree: tree ?? new Map(),
-  }))
-  const story = traceStory(recorded, rejection ?? null)
+  const story = traceStory(events, rejection ?? null)
   return unread === null ? { story } : { story, remark: `This is only a part of the trace: ${unread}` }
 }

@@ -1,31 +1,31 @@
 /** Validates a server's trace in the browser, and stores the spec's rules and state for each event, so that the viewer can jump to any. */
-import { service } from '../../../../spec/service/standard-service.js'
-import type { Service } from '../../../../spec/service/service-state.js'
-import type { Step } from '../../../../spec/service/abstract-service.js'
-import type { Rejection } from '../../../compare/traces/rejection.js'
-import { Coverage, type MemberSubsystem } from '../../../compare/traces/rule-coverage.js'
-import { TraceValidator } from '../../../compare/traces/validate-trace.js'
-import { TraceFormatError } from '../../../server/trace/trace-codec.js'
-import type { Tree } from '../../../../spec/tree/tree-types.js'
-import { animated, Highlights } from '../../animation/opened/highlights.js'
-import type { TraceEvent } from '../../../server/trace/trace-event.js'
+import { service } from '../../../spec/service/standard-service.js'
+import type { Service } from '../../../spec/service/service-state.js'
+import type { Step } from '../../../spec/service/abstract-service.js'
+import type { Rejection } from '../../compare/traces/rejection.js'
+import { Coverage, type MemberSubsystem } from '../../compare/traces/rule-coverage.js'
+import { TraceValidator } from '../../compare/traces/validate-trace.js'
+import { TraceFormatError } from '../../server/trace/trace-codec.js'
+import type { RecordedEvent } from '../animation/opened/client-trace-animation.js'
+import { animated, Highlights } from '../animation/opened/highlights.js'
+import { describeMember, isOfMember } from '../animation/opened/member-event.js'
 
 /** The part of the spec's state that is shown. Trees are large, and each write makes a new one, so only their size is kept. */
 export interface ClientsState extends Pick<Service, 'zxid' | 'now' | 'sessions' | 'connections'> {
   readonly znodes: number
 }
 
-interface PlayedEvent {
-  readonly event: TraceEvent
-  /** The rules of the spec's steps for it. */
-  readonly rules: readonly string[]
-  readonly state: ClientsState
+export interface ServerState {
+  /** Absent if the trace doesn't record the server's clients. */
+  readonly clients?: ClientsState
+  /** What a member of an ensemble has recorded of itself, by the names of the fields. */
+  readonly member?: Readonly<Record<string, string>>
+}
+
+interface PlayedEvent extends RecordedEvent {
+  readonly state: ServerState
   /** After the same server's previous event; undefined for its first one. */
-  readonly before: ClientsState | undefined
-  /** It is an election or a fault, or soon after one. */
-  readonly isHighlight: boolean
-  /** The whole tree. To save memory, only the events that an animation can show have it: early ones, and highlights. */
-  readonly tree: Tree | undefined
+  readonly before: ServerState | undefined
 }
 
 export interface PlayedTrace {
@@ -43,7 +43,7 @@ export function playTrace(text: string): PlayedTrace {
   const validator = new TraceValidator(service, taken)
   const events: PlayedEvent[] = []
   const highlights = new Highlights()
-  const latest = new Map<string, ClientsState>()
+  const latest = new Map<string, ServerState>()
   try {
     for (const line of text.split('\n')) {
       if (events.length === maxEvents)
@@ -52,14 +52,17 @@ export function playTrace(text: string): PlayedTrace {
       if (read === null) continue
       const { event, rejection } = read
       const { zxid, now, sessions, connections, tree } = validator.stateOf(event.server)
-      const state = { zxid, now, sessions, connections, znodes: tree.size }
+      const before = latest.get(event.server)
+      const state = isOfMember(event)
+        ? { ...before, member: describeMember(event, before?.member) }
+        : { ...before, clients: { zxid, now, sessions, connections, znodes: tree.size } }
       const isHighlight = highlights.isNear(event)
       events.push({
         isHighlight,
         event,
         rules: taken.take(),
         state,
-        before: latest.get(event.server),
+        before,
         tree: events.length < animated || isHighlight ? tree : undefined,
       })
       latest.set(event.server, state)

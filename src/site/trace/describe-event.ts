@@ -1,11 +1,11 @@
-/** Formats each event of a trace as a line, and shows the spec's state of a server's clients. */
-import { EventType } from '../../../../spec/vocabulary/index.js'
-import type { ShownState } from '../../../check/model/shown.js'
-import { formatHex } from '../../../core/tree/zxid.js'
-import { formatError, formatValue } from '../../../compare/traces/format-event.js'
-import type { TraceEvent } from '../../../server/trace/trace-event.js'
-import type { ClientsState } from './played-trace.js'
-import type { ProxiedMessage, ServiceInput } from '../../../server/trace/client-input.js'
+/** Formats each event of a trace as a line, and shows the state of its server. */
+import { EventType } from '../../../spec/vocabulary/index.js'
+import type { ShownState } from '../../check/model/shown.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import { formatError, formatValue } from '../../compare/traces/format-event.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import type { ClientsState, ServerState } from './played-trace.js'
+import type { ProxiedMessage, ServiceInput } from '../../server/trace/client-input.js'
 
 const maxLength = 240
 
@@ -61,9 +61,14 @@ const tellFields = (fields: object): string =>
     .map(([name, value]) => ` ${name} ${formatValue(value).replaceAll('"', '')}`)
     .join('')
 
-export function showClients({ zxid, sessions, connections, znodes }: ClientsState): ShownState {
+export const showServer = (server: string, { member, clients }: ServerState): ShownState => ({
+  ...(member && { [server]: member }),
+  ...(clients && showClients(clients)),
+})
+
+function showClients({ zxid, sessions, connections, znodes }: ClientsState): ShownState {
   const shown: Record<string, ShownState[string]> = {
-    'the server': { zxid: formatHex(zxid), znodes: String(znodes) },
+    'the service': { zxid: formatHex(zxid), znodes: String(znodes) },
   }
   for (const { id, timeOut, connection, givenUp, seen } of sessions.values())
     shown[`session ${formatHex(id)}`] = {
