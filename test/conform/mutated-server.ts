@@ -1,4 +1,4 @@
-/** zoospec's server with one mistake, for the suites to find from outside. */
+/** zoospec's server with a mistake, for the suites to find from outside. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 import { bundleMutated } from '../../tools/mutants/import-mutated.js'
@@ -10,8 +10,12 @@ const sleep = (ms: number) => `await new Promise((resolve) => setTimeout(resolve
  * @param snapshotTime milliseconds that each snapshot takes longer, as on a slow disk. A purge then takes a tenth of that for each file
  * @returns the command for `--launch`
  */
-export async function mutatedServer(t: ExecutionContext, mutant: Mutant, snapshotTime = 0): Promise<string> {
-  const file = await bundleMutated('dist/test/conform/serve.js', mutant)
+export async function mutatedServer(
+  t: ExecutionContext,
+  mutant: Mutant | readonly Mutant[],
+  snapshotTime = 0,
+): Promise<string> {
+  const file = await bundleMutated('dist/test/conform/serve.js', ...[mutant].flat())
   t.teardown(() => rmSync(file))
   if (snapshotTime > 0) {
     let text = readFileSync(file, 'utf8')

@@ -9,6 +9,8 @@ import { allPeerCases, casesOfLevel } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { runSchedules } from '../../conform/peer/schedules/run-schedules.js'
+import { PeerVariant } from '../../conform/peer/schedules/variant/peer-variant.js'
+import { summarizeChanges } from '../../conform/peer/schedules/variant/summarize-changes.js'
 import type { Result } from '../../conform/suite/result.js'
 import { failsRun, type Waivers } from '../../conform/suite/verdict.js'
 import { parseArguments } from '../arguments/syntax.js'
@@ -21,7 +23,7 @@ import { partOf, type Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { requireShell } from '../usage.js'
-import { syntax, type PeerFlags } from './conform-peer-syntax.js'
+import { syntax, type PeerFlags, variantWalks } from './conform-peer-syntax.js'
 import { confirmCases } from '../../conform/suite/confirm-failures.js'
 import { repeatCases } from '../../conform/suite/merge-repeats.js'
 
@@ -55,6 +57,7 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
 async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const { launch: command, walk, ports, 'tick-time': tickTime } = flags
   const part = partOf(flags)
+  const variant = flags.variant === undefined ? undefined : await loadPeerVariant(flags.variant)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags.waive)
   const validating = {
@@ -71,7 +74,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     atOnce: Math.min(flags['at-once'], ports?.cases ?? Infinity),
     ...(ports && { ports }),
   }
-  const schedules = walk === undefined ? flags.walks : 1
+  const schedules = walk === undefined ? (flags.walks ?? (variant ? variantWalks : 0)) : 1
   const earlier = flags.after === undefined ? undefined : earlierSchedules(flags.after)
   // All shards must agree on the seed, so their default isn't random.
   const first = part === undefined ? 1 + Math.floor(Math.random() * 1e6) : 1
@@ -107,7 +110,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     )
   undecided = undefined
   const results = [...ofCases]
-  for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, ended })))
+  for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, variant, ended })))
   progress(output, '')
   if (part !== undefined && record !== undefined) {
     const file = record.end()
@@ -120,9 +123,10 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     {
       subject: command,
       target: { command, tickTime },
+      variant: variant && summarizeChanges(variant, results),
       results,
       unconfirmed,
-      unselected,
+      unselected: variant ? { ...unselected, remedy: 'omit --variant' } : unselected,
       seconds,
       ...validating,
     },
@@ -131,7 +135,15 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   )
 }
 
-function casesOf({ level, only }: PeerFlags): readonly PeerCase[] {
+async function loadPeerVariant(file: string): Promise<PeerVariant> {
+  // The compiler of variants takes long to load.
+  const { loadVariant } = await import('../../check/io/variant-file.js')
+  return new PeerVariant(await loadVariant(file))
+}
+
+function casesOf({ level, only, variant }: PeerFlags): readonly PeerCase[] {
+  // The hand-written cases expect the unchanged spec.
+  if (variant !== undefined && only.length === 0) return []
   const all = level === undefined ? allPeerCases : casesOfLevel(level)
   return selectByName(all, only, level === undefined ? '' : ` of level ${level}`)
 }

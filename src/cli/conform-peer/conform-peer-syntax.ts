@@ -7,12 +7,15 @@ import { reportFlags } from '../conform/write-report.js'
 import { partFlags } from '../part/part-flags.js'
 import { unexpected } from '../usage.js'
 
+/** About two minutes on Apache's server. */
+export const variantWalks = 40
+
 export const syntax = defineSyntax({
   usage:
-    "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
+    "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--variant FILE] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
   about: `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
 With --real all members are your servers: the suite delays their packets and crashes them according to a scenario (a recorded sequence of messages and faults), then checks their data.
-Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is worse than its --baseline; 2: the server can't be started, or no case ran.`,
+Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is worse than its --baseline; 2: the server can't be started, no case ran, or no schedule has shown the change of --variant.`,
   flags: {
     launch: flag.required(
       flag.text(
@@ -33,8 +36,12 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is
     ),
     walks: flag.whole(
       'N',
-      'after the cases, run N generated schedules, which are random sequences of messages and faults',
-      { max: 9999, default: 0 },
+      `after the cases, run N generated schedules, which are random sequences of messages and faults (default: 0; ${variantWalks} with --variant)`,
+      { max: 9999 },
+    ),
+    variant: flag.checkedFile(
+      'FILE',
+      'test a patched server against the spec as changed by FILE (a variant). This runs generated schedules, and only those cases that --only selects',
     ),
     walk: flag.whole(
       'N',
@@ -109,6 +116,7 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is
       ],
     },
     { flag: 'shard', excludes: ['update', 'repeat'] },
+    { flag: 'variant', excludes: ['real', 'level', 'shard', 'report', 'after', 'baseline', 'update'] },
     { flag: 'keep', needs: 'scenario', message: '--keep needs --scenario FILE' },
     { flag: 'walk', excludes: ['walks', 'level', 'only', 'shard', 'report', 'after'] },
     { flag: 'walk', needs: 'seed', message: '--walk needs the --seed of its schedule' },
@@ -117,7 +125,7 @@ Exit code 0: conformant; 1: a mandatory rule (a MUST) is violated, or the run is
       needs: 'walks',
       message: '--after needs --walks: only generated schedules continue from others',
     },
-    { flag: ['seed', 'shorten'], needs: ['walks', 'walk'] },
+    { flag: ['seed', 'shorten'], needs: ['walks', 'walk', 'variant'] },
   ],
 })
 

@@ -18,6 +18,8 @@ const requestHeaderSize = 12
 
 /** A learner's history when it gets NEWLEADER. */
 interface LearnerHistory {
+  /** The first packet: DIFF, TRUNC or SNAP. */
+  readonly kind: LeaderMessage['type']
   /** Zxids of the committed transactions; of a snapshot, those of the suite's writes. */
   readonly has: readonly bigint[]
   /** Zxids of proposals that are outstanding. */
@@ -37,6 +39,19 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
   protected readonly bytesOf = learnerPacket
   /** Whether PINGs are answered: a learner does so from UPTODATE on. */
   isAnswering = false
+  /** When each proposal since UPTODATE has arrived, by `performance.now()`, until an ACK covers it. */
+  private readonly unacknowledged = new Map<bigint, number>()
+
+  /** A leader may time out a learner that answers PINGs, but leaves a proposal unacknowledged. */
+  override get waitingSince(): number {
+    return Math.min(this.lastSent, ...this.unacknowledged.values())
+  }
+
+  override send(message: LearnerMessage): void {
+    for (const zxid of this.unacknowledged.keys())
+      if (message.type === 'ACK' && zxid <= message.zxid) this.unacknowledged.delete(zxid)
+    super.send(message)
+  }
 
   /** Requests a session, which takes one transaction. Returns its id. */
   requestSession(): bigint {
@@ -103,7 +118,7 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
       // The whole tree has been received.
       const isSnap = begin.type === 'SNAP'
       if (isSnap) has = [...new Set([...writesOf(this.tree!), ...has.slice(history.length)])]
-      return { has, pending, snapshot: isSnap ? begin.zxid : undefined }
+      return { kind: begin.type, has, pending, snapshot: isSnap ? begin.zxid : undefined }
     }
   }
 
@@ -113,6 +128,8 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
       this.isStreaming = true
     }
     if (message.type === 'UPTODATE') this.isAnswering = true
+    if (message.type === 'PROPOSAL' && this.isAnswering)
+      this.unacknowledged.set(message.transaction.header.zxid, performance.now())
     if (message.type !== 'PING') return false
     if (this.isAnswering) this.link.send(learnerPacket({ type: 'PING', touched: [] }))
     return true

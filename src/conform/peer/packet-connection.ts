@@ -33,7 +33,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   readonly messages: Heard[] = []
   isEnded = false
   /** When the last message was sent, by `performance.now()`. */
-  lastSent = performance.now()
+  protected lastSent = performance.now()
   /** Whether a snapshot is arriving, which follows SNAP as raw bytes instead of packets. */
   protected isStreaming = false
   /** How many of {@link messages} the case has read. */
@@ -59,6 +59,11 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   protected abstract readonly bytesOf: (message: Said) => Buffer
   /** Returns true if the subclass has handled the message, which the case then doesn't see. */
   protected abstract handlesInternally(message: Heard): boolean
+
+  /** Since when the server may have been waiting for the suite. */
+  get waitingSince(): number {
+    return this.lastSent
+  }
 
   send(message: Said): void {
     this.options.transcript.sent(this.options.sid, nameOfMessage(message))
@@ -113,8 +118,13 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   }
 
   /** The server must close this connection; its messages before that don't matter. */
-  async expectClosed(rule: string, why: string, code = 'stays-open'): Promise<void> {
-    if (await this.endsWithin(this.options.replyTimeout)) return
+  async expectClosed(
+    rule: string,
+    why: string,
+    code = 'stays-open',
+    within = this.options.replyTimeout,
+  ): Promise<void> {
+    if (await this.endsWithin(within)) return
     throw new DeviationError(rule, code, `the connection stays open: ${why}`, ['the server closes it'])
   }
 

@@ -79,6 +79,8 @@ export class Stage {
   readonly others: readonly ScriptedMember[]
   readonly tickTime: number
   readonly replyTimeout: number
+  /** The server's `syncLimit` in ticks. */
+  readonly syncLimit: number
   /** The election port of the server under test. */
   readonly electionPort: number
   private readonly clients: Client[] = []
@@ -103,6 +105,7 @@ export class Stage {
       options.replyTimeout + tickTime * Math.max(0, ...(setup.awaited ?? []).map((each) => shortLimits[each]))
     this.tickTime = tickTime
     this.replyTimeout = replyTimeout
+    this.syncLimit = ticksOf('syncLimit', setup, options)
     this.sid = own.sid
     this.electionPort = own.election.port
     const garbled = (fault: DeviationError): void => void (this.garbled ??= fault)

@@ -45,6 +45,8 @@ export interface Result {
   readonly choices?: readonly Choice[]
   /** The variant that the target is tested against has decided otherwise than the spec. */
   readonly differsFromSpec?: true
+  /** @internal For a schedule of a variant: the changes that the server has shown, and those that the batching of its log could hide. */
+  readonly changes?: Readonly<Record<'visible' | 'batched', readonly string[]>>
   readonly seconds: number
   /** The suite that has run the case. */
   readonly suite?: Suite

@@ -19,6 +19,7 @@ const turnOf = (event: object, before: object = leading, after: object = leading
   sends: [],
   closes: [],
   divergences: [],
+  differences: [],
   views: Array.from({ length: 3 }, () => ({ epoch: 0, zxid: 0 })),
   describe: () => '',
 })
@@ -59,13 +60,14 @@ async function runSchedule({
       if (votesAgain) voter.newVotes.push(vote)
       throw new DeviationError('ELECTION-47', 'accepts-no-learner', '')
     }
-    const link = { lastSent: performance.now(), isEnded: false, ...waiting.shift() }
+    const link = { waitingSince: performance.now(), isEnded: false, ...waiting.shift() }
     return Object.assign(link, { close: () => (link.isEnded = true) })
   }
   const member = { sid: 1, voter, follow }
   const stage = {
     sid,
     tickTime,
+    syncLimit: 10,
     isRunning,
     first: member,
     last: member,
@@ -83,7 +85,7 @@ async function runSchedule({
   })
 }
 
-const neglected = { lastSent: -Infinity }
+const neglected = { waitingSince: -Infinity }
 const closed = { isEnded: true }
 
 const situations: readonly (readonly [title: string, situation: Situation, result: string])[] = [

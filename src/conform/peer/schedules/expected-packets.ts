@@ -1,6 +1,6 @@
 /** Assertions for `schedule-run.ts`: the real server must send the packets that the spec's model sends in the same step. */
 import { formatHex } from '../../../core/tree/zxid.js'
-import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
+import type { LeaderPacket, LearnerPacket, Packet, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
 import { DeviationError } from '../../suite/oracle/deviation.js'
@@ -40,17 +40,25 @@ export async function expectFromLearner(
   }
 }
 
-/**
- * Checks the packets of a server that leads. A synchronization is compared by its effect on the learner, not packet by packet.
- */
+/** A synchronization is compared by its effect on the learner. For a variant, its kind (DIFF, TRUNC or SNAP) or every packet can matter too. */
+export type SyncComparison = 'effect' | 'kind' | 'packets'
+
+/** The zxid of DIFF or SNAP is never compared, because it depends on how far a real leader has applied its commits. */
+export const nameOfCompared = (packet: Packet): string =>
+  packet.type === 'DIFF' || packet.type === 'SNAP' ? packet.type : nameOfPacket(packet)
+
+/** Checks the packets of a server that leads. */
 export async function expectFromLeader(
   link: LeaderConnection,
   rule: string,
   packets: readonly LeaderPacket[],
   learner: Server,
+  comparison: SyncComparison,
 ): Promise<void> {
   const end = packets.findIndex(({ type }) => type === 'NEWLEADER')
-  if (end !== -1) await expectSynchronization(link, packets.slice(0, end + 1), learner)
+  const synchronization = packets.slice(0, end + 1)
+  if (comparison === 'packets') for (const packet of synchronization) await expectNext(link, rule, packet)
+  else if (end !== -1) await expectSynchronization(link, synchronization, learner, comparison)
   for (const packet of packets.slice(end + 1)) {
     const isLast = packet.type === 'UPTODATE'
     if (!isLast && (await isHeldBack(link))) link.heldBack!.push(packet)
@@ -63,8 +71,8 @@ export async function expectFromLeader(
 
 async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPacket): Promise<void> {
   const found = await link.next(rule, packet.type)
-  const wanted = nameOfPacket(packet)
-  if (nameOfMessage(found) !== wanted)
+  const wanted = nameOfCompared(packet)
+  if (nameOfMessage(found) !== wanted && found.type !== wanted)
     throw new DeviationError(rule, `wrong-packet ${found.type}`, nameOfMessage(found), [wanted])
 }
 
@@ -81,11 +89,20 @@ async function expectSynchronization(
   link: LeaderConnection,
   packets: readonly LeaderPacket[],
   { peer }: Server,
+  comparison: SyncComparison,
 ): Promise<void> {
   const history = peer.database.txns.map(zxidOf)
   const wanted = after(history, packets)
   const last = packets.at(-1)!
   const found = await link.synchronized(last.type === 'NEWLEADER' ? last.epoch : 0, history)
+  const kind = packets[0]!.type
+  if (comparison === 'kind' && found.kind !== kind)
+    throw new DeviationError(
+      'BROADCAST-31',
+      `wrong-kind ${found.kind}/${kind}`,
+      `the learner is synchronized by ${found.kind}`,
+      [kind],
+    )
   const pending = packets.filter(({ type }) => type === 'PROPOSAL').slice(-wanted.pending.length)
   if (found.pending.length === 0 && wanted.pending.length > 0) link.heldBack = [...pending]
   else if (found.pending.join() !== wanted.pending.join())
@@ -113,6 +130,7 @@ function after(history: readonly bigint[], packets: readonly LeaderPacket[]) {
     if (packet.type === 'TRUNC') has = has.filter((zxid) => zxid <= BigInt(packet.zxid))
     if (packet.type === 'SNAP') has = packet.txns.map(zxidOf)
     if (packet.type === 'PROPOSAL') pending.push(zxidOf(packet.txn))
+    if (packet.type === 'INFORM') has.push(zxidOf(packet.txn))
     if (packet.type === 'COMMIT') has.push(pending.shift()!)
   }
   return { has, pending }

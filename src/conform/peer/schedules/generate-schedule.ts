@@ -9,7 +9,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { lastLogged } from '../../../../spec/broadcast/store.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
-import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import { Random } from '../../../base/random/random.js'
 import {
   type InitialEnsemble,
@@ -19,11 +18,11 @@ import {
   testedOf,
 } from './initial-disks.js'
 import { type Prefix, KnownMistakes } from './known-mistakes.js'
+import { extendWalk } from './random-walk.js'
 import { ScheduledEnsemble } from './schedule.js'
-import type { Schedule, ScheduleTurn, Action } from './turn.js'
+import type { Schedule, ScheduleTurn } from './turn.js'
+import type { PeerVariant } from './variant/peer-variant.js'
 
-/** The length of a new schedule, per server. */
-const choicesPerServer = 24
 /** Number of schedules kept for each situation, because not all can be extended. */
 const pathsPerSituation = 3
 /** How many candidates are generated for each schedule that is run. */
@@ -40,32 +39,29 @@ export class ScheduleGenerator {
 
   /** Initial disks that no schedule has used yet. */
   private disks: readonly EnsemblesWithDisk[] = []
-  private allDisks: readonly EnsemblesWithDisk[] | undefined
   /** The number of schedules so far. Every second one draws its new candidates from prepared disks. */
   private made = 0
 
-  /** Serializes calls of `next`, so that a seed always gives the same sequence. */
-  private latest: Promise<Schedule | undefined> = Promise.resolve(undefined)
-
-  constructor(seed: number) {
+  constructor(
+    seed: number,
+    private readonly variant?: PeerVariant,
+  ) {
     this.random = new Random(seed)
   }
 
-  /** The next schedule. Generation pauses regularly, so that schedules can be run in the meantime. */
-  next(): Promise<Schedule> {
-    const next = this.latest.then(() => this.choose())
-    this.latest = next
-    return next
-  }
-
-  private async choose(): Promise<Schedule> {
+  /** The next schedule. Generation pauses regularly, so that schedules can be run in the meantime, but calls must not overlap. */
+  async next(): Promise<Schedule> {
+    const { variant } = this
     const made: ScheduledEnsemble[] = []
     const disk = this.made++ % 2 === 0 ? undefined : this.nextDisk()
     for (; made.length < candidates; await setImmediate()) {
       // A quarter of the candidates start from an initial state, or half of them with an initial disk. The others extend earlier ones.
       const isNew = this.random.below(4) < (disk === undefined ? 1 : 2)
       const initial = disk === undefined ? fresh : this.afterCrash(disk)
-      made.push(this.extend((isNew ? undefined : this.pathToExtend()) ?? new ScheduledEnsemble(initial)))
+      const from = isNew ? undefined : this.pathToExtend()
+      const schedule = extendWalk(from ?? new ScheduledEnsemble({ ...initial, variant }), this.random)
+      this.learn(schedule)
+      made.push(schedule)
     }
     const exposure = this.known.exposureIn(made, this.random)
     if (exposure !== undefined) {
@@ -107,7 +103,7 @@ export class ScheduleGenerator {
 
   /** All disks in random order, then again. */
   private nextDisk(): EnsemblesWithDisk {
-    if (this.disks.length === 0) this.disks = this.allDisks ??= ensemblesByDisk()
+    if (this.disks.length === 0) this.disks = ensemblesByDisk()
     const disk = this.random.pick(this.disks)
     this.disks = this.disks.filter((each) => each !== disk)
     return disk
@@ -133,26 +129,6 @@ export class ScheduleGenerator {
     const some = Array.from({ length: 8 }, () => this.random.pick(all))
     const rarest = some.reduce((best, each) => (each.times < best.times ? each : best))
     return this.random.pick(rarest.paths)
-  }
-
-  /** Adds random choices. */
-  private extend(from: ScheduledEnsemble): ScheduledEnsemble {
-    const { random } = this
-    const schedule = from.upTo(from.taken.length)
-    const { servers } = schedule.initial
-    const weights = new ChoiceWeights(random, testedOf(servers) - 1)
-    const end = from.taken.length === 0 ? choicesPerServer * servers : from.taken.length + choicesPerServer
-    for (let count = from.taken.length; count < end; count++) {
-      const choices = schedule.choices()
-      const total = choices.reduce((sum, each) => sum + weights.of(each), 0)
-      let drawn = random.part() * total
-      const chosen = choices.find((each) => (drawn -= weights.of(each)) < 0)
-      if (chosen === undefined) break
-      // Undo a choice after which a real server could step down at any time: its packets would be unpredictable.
-      if (schedule.go(chosen) && schedule.isUncertain) schedule.back()
-    }
-    this.learn(schedule)
-    return schedule
   }
 
   private learn(schedule: ScheduledEnsemble): void {
@@ -218,57 +194,4 @@ function placeInLog(zxid: number, { peer: { disk } }: Server): string {
   if (disk.snapshot.zxid > zxid) return 'within a snapshot'
   if (disk.log.some((txn) => txn.zxid === zxid)) return 'a logged one'
   return last > zxid ? 'one that is not logged' : 'one behind the log'
-}
-
-/** Weights of the world's actions, relative to {@link delivery}. */
-const weights: Readonly<Record<WorldAction['do'], number>> = {
-  elect: 6,
-  join: 10,
-  request: 4,
-  snapshot: 0.5,
-  'give up': 4,
-  'hand over': 0,
-  crash: 1,
-  start: 4,
-  'disk error': 0.3,
-  cut: 0,
-  heal: 0,
-  silence: 0,
-  hear: 0,
-}
-const delivery = 8
-
-const factors = [0.05, 0.3, 1, 1, 3] as const
-
-/**
- * Weights of a schedule's random choices. In each schedule some connections, disks and clients are slow and others fast. This reaches
- * situations that are rare if all are equally fast.
- */
-class ChoiceWeights {
-  private readonly drawn = new Map<string, number>()
-
-  /** @param tested the process of the server under test */
-  constructor(
-    private readonly random: Random,
-    private readonly tested: number,
-  ) {}
-
-  of(action: Action): number {
-    if (action.kind === 'world') {
-      const { do: what } = action.action as WorldAction
-      // Stored baselines name a schedule by its seed, so an action that never occurs must not shift the random numbers.
-      if (what === 'hand over') return 0
-      return weights[what] * this.factor(what)
-    }
-    if (action.kind === 'local') return delivery * this.factor(`${action.event.type} ${action.process}`)
-    const { from, to } = action
-    const isTested = from === this.tested || to === this.tested
-    return (isTested ? 2 : 1) * delivery * this.factor(`${from} ${to}`)
-  }
-
-  private factor(of: string): number {
-    const known = this.drawn.get(of) ?? this.random.pick(factors)
-    this.drawn.set(of, known)
-    return known
-  }
 }

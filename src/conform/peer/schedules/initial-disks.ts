@@ -16,6 +16,7 @@ import { unboundedEnsemble } from '../../../check/models/ensemble-model.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { cachedNetwork } from './cached-network.js'
 import { knownMistakes } from './mistaken-servers.js'
+import type { PeerVariant } from './variant/peer-variant.js'
 
 export type State = NetworkState<Server, Packet, World>
 
@@ -25,6 +26,8 @@ export interface InitialEnsemble {
   readonly history: InitialDisks | undefined
   /** Sids of servers that are down. */
   readonly down: readonly Sid[]
+  /** The change of the protocol that all servers have. */
+  readonly variant?: PeerVariant | undefined
 }
 
 /** Disks after epochs with one committed and one uncommitted write. */
@@ -35,25 +38,34 @@ export const fresh: InitialEnsemble = { servers: 3, history: undefined, down: []
 /** The sid of the server under test. Some sids are greater, some less. */
 export const testedOf = (servers: number): number => Math.ceil(servers / 2)
 
-const ensembles = new Map<number, ReturnType<typeof makeEnsemble>>()
+type EnsembleModel = ReturnType<typeof makeEnsemble>
 
-/** The spec's ensemble of a size, and the known mistakes of its servers. */
-export function ensembleOf(servers: number): ReturnType<typeof makeEnsemble> {
-  const known = ensembles.get(servers) ?? makeEnsemble(servers)
-  ensembles.set(servers, known)
-  return known
-}
+const ensembles = new Map<PeerVariant | undefined, Map<number, EnsembleModel>>()
 
-function makeEnsemble(servers: number) {
+/** The ensemble of the spec or a variant, and the mutants of its servers. */
+export const ensembleOf = ({
+  servers,
+  variant,
+}: Pick<InitialEnsemble, 'servers' | 'variant'>): EnsembleModel =>
+  ensembles.getOrInsert(variant, new Map()).getOrInsertComputed(servers, () => makeEnsemble(servers, variant))
+
+function makeEnsemble(servers: number, variant: PeerVariant | undefined) {
   const setup = { servers, observers: 0, history: 0, snap: false, anyTie: false }
-  const network = cachedNetwork(unboundedEnsemble(setup))
+  const network = cachedNetwork(variant?.createNetwork(setup) ?? unboundedEnsemble(setup))
   const model = networkModel(network)
   const initial: State = model.initial()[0]!
-  return { network, model, initial, mistakes: knownMistakes(setup) }
+  const omissions = variant?.createOmissions(setup) ?? []
+  return {
+    network,
+    model,
+    initial,
+    mistakes: knownMistakes(setup, variant?.addMistake.bind(variant)),
+    omissions,
+  }
 }
 
-export function initialOf({ servers, history, down }: InitialEnsemble): State {
-  const { initial } = ensembleOf(servers)
+export function initialOf({ history, down, ...kind }: InitialEnsemble): State {
+  const { initial } = ensembleOf(kind)
   if (history === undefined) return initial
   return {
     ...initial,
@@ -68,12 +80,16 @@ export function initialOf({ servers, history, down }: InitialEnsemble): State {
 /** Ensembles in which the server under test has the same disk, grouped by size. */
 export type EnsemblesWithDisk = readonly (readonly InitialEnsemble[])[]
 
+let byDisk: readonly EnsemblesWithDisk[] | undefined
+
 /** For each possible disk of the server under test. A write on two disks may be lost in an ensemble of five, but not of three. */
-export function ensemblesByDisk(): readonly EnsemblesWithDisk[] {
+export const ensemblesByDisk = (): readonly EnsemblesWithDisk[] => (byDisk ??= groupByDisk())
+
+function groupByDisk(): readonly EnsemblesWithDisk[] {
   const found = new Map<string, InitialEnsemble[][]>()
   for (const servers of [3, 5]) {
     const ofSize = new Map<string, InitialEnsemble[]>()
-    const { ensemble } = ensembleOf(servers).initial.locals[0]!.peer
+    const { ensemble } = ensembleOf({ servers }).initial.locals[0]!.peer
     for (const history of initialDisksOf(ensemble, bounds, true))
       for (const [at, disk] of history.disks.entries()) {
         const disks = swapped(history.disks, at, testedOf(servers) - 1)

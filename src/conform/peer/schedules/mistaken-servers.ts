@@ -6,19 +6,18 @@ import { followerMachine } from '../../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../../spec/broadcast/leader-machine.js'
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { type EnsembleSetup, ensembleNetwork } from '../../../../spec/ensemble/ensemble-network.js'
-import type { Event, Life, Machines, Server } from '../../../../spec/ensemble/ensemble-server.js'
+import type { Event, Life, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { serverMachine } from '../../../../spec/ensemble/server-machine.js'
 import type { LeaderContext, LeaderEvent } from '../../../../spec/broadcast/leader-context.js'
 import { named } from '../../../../spec/notation/named.js'
 import { provide } from '../../../../spec/variants/provide.js'
-import { defineVariant, varied, type Variant } from '../../../../spec/variants/variant.js'
+import { defineVariant, type Variant } from '../../../../spec/variants/variant.js'
 import {
   sendNewLeaderEarly,
   variant as earlyAfterSnapshot,
 } from '../../../../spec/variants/zookeeper-3104.js'
-import type { UnboundedEnsemble } from '../../../check/models/ensemble-model.js'
+import { type UnboundedEnsemble, uncountedMachines } from '../../../check/models/ensemble-model.js'
 import { shippedVariants } from '../../../check/variants/shipped-variants.js'
-import { compilePure } from '../../../core/machine/compile-pure.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 
 /** How servers react to events: the spec's, or faulty ones. */
@@ -74,27 +73,23 @@ const earlyNewLeader = defineVariant({
   },
 })
 
+const addToSpec = (mistake: Variant, setup: EnsembleSetup): ServerModel | undefined =>
+  ensembleNetwork(uncountedMachines(mistake), setup)
+
 /** Mistakes that servers of an ensemble may have. They steer the generator, so changing one changes each seed's schedules. */
-export function knownMistakes(setup: EnsembleSetup): readonly KnownMistake[] {
+export function knownMistakes(setup: EnsembleSetup, addMistake = addToSpec): readonly KnownMistake[] {
   return shippedVariants
     .map((variant) => (variant.id === earlyNewLeader.id ? earlyNewLeader : variant))
     .filter(({ machines }) => Object.keys(machines).some((id) => ensembleMachineIds.includes(id)))
-    .map((variant) => ({
-      id: variant.id,
-      rule: variant.forbidden[0]!,
-      model: ensembleNetwork(machinesOf(variant), setup),
-      machines: Object.keys(variant.machines),
-    }))
+    .flatMap((variant) => {
+      const { id, forbidden, machines } = variant
+      const model = addMistake(variant, setup)
+      return model === undefined ? [] : [{ id, rule: forbidden[0]!, model, machines: Object.keys(machines) }]
+    })
 }
 
-const machinesOf = (variant: Variant): Machines => ({
-  server: compilePure(varied(serverMachine, variant)),
-  follower: compilePure(varied(followerMachine, variant)),
-  leader: compilePure(varied(leaderMachine, variant)),
-})
-
 /** More steps than any server takes without an event. */
-const maxSteps = 100
+export const maxSteps = 100
 
 /** Undefined if the server ignores the event. */
 export function reactionOf(
@@ -117,6 +112,12 @@ export function reactionOf(
   }
   return { server: now, sends, closes }
 }
+
+export const joinSteps = (steps: readonly ServerStep[]): Reaction => ({
+  server: steps.at(-1)!.after,
+  sends: steps.flatMap(({ sends }) => sends),
+  closes: steps.flatMap(({ closes }) => closes),
+})
 
 /** The epoch and zxid in a looking server's vote. */
 export const voteOf = ({ life, peer }: Server): readonly [epoch: number, zxid: number] | undefined =>
@@ -148,11 +149,7 @@ export function afterEvent(
   steps: readonly ServerStep[],
 ): { readonly alike: readonly FaultyServer[]; readonly divergences: readonly Divergence[] } {
   const [{ before, event }] = steps as readonly [ServerStep]
-  const expected: Reaction = {
-    server: steps.at(-1)!.after,
-    sends: steps.flatMap(({ sends }) => sends),
-    closes: steps.flatMap(({ closes }) => closes),
-  }
+  const expected = joinSteps(steps)
   const alike: FaultyServer[] = []
   const divergences: Divergence[] = []
   for (const { mistake, server } of faultyServers) {

@@ -4,10 +4,13 @@ import { DeviationError } from '../../suite/oracle/deviation.js'
 import { headingOf, type RunOptions, severalAtOnce } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
 import { Stage, type StageOptions } from '../stage.js'
-import { ScheduleGenerator, situationOf } from './generate-schedule.js'
+import { situationOf } from './generate-schedule.js'
 import { replaySchedule } from './schedule.js'
 import type { Schedule, Action, ScheduleTurn } from './turn.js'
 import { ScheduleRun } from './schedule-run.js'
+import { generateSchedules } from './schedule-sequence.js'
+import { entireChange } from './variant/differences.js'
+import type { PeerVariant } from './variant/peer-variant.js'
 import { unsuitable } from '../../suite/skip.js'
 
 interface ScheduleOptions extends StageOptions, RunOptions {
@@ -18,6 +21,8 @@ interface ScheduleOptions extends StageOptions, RunOptions {
   readonly skipped?: number
   /** Milliseconds for shortening a failing schedule; without it none is shortened. */
   readonly shorteningTime?: number
+  /** The change of the protocol that the server is to have. */
+  readonly variant?: PeerVariant | undefined
 }
 
 interface Outcome {
@@ -27,7 +32,7 @@ interface Outcome {
 }
 
 export async function runSchedules(options: ScheduleOptions): Promise<readonly Result[]> {
-  const schedules = new ScheduleGenerator(options.seed)
+  const schedules = generateSchedules(options.seed, options.variant)
   const results: Result[] = []
   /** Only the first schedule for a rule is shortened. */
   const shown = new Set<string>()
@@ -37,7 +42,7 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
   const places = Array.from({ length: options.schedules }, (_, at) => at)
   await severalAtOnce(places, options.atOnce, async (at) => {
     const began = performance.now()
-    const schedule = await schedules.next()
+    const { value: schedule } = await schedules.next()
     let outcome = await run(schedule, options)
     const rule = outcome.result.deviation?.rule
     if (rule !== undefined && !shown.has(rule)) {
@@ -59,10 +64,10 @@ const run = (schedule: Schedule, options: StageOptions): Promise<Outcome> =>
 
 async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Outcome> {
   const ensemble = replaySchedule(schedule)
-  const stage = await Stage.set(
-    { servers: schedule.initial.servers, awaited: ['initLimit', 'syncLimit'] },
-    options,
-  )
+  // Only a server that has to give up needs short limits. Otherwise they would end long schedules early.
+  const givesUp = ensemble.turns.some(({ event }) => event.type === 'GIVE_UP')
+  const awaited = givesUp ? (['initLimit', 'syncLimit'] as const) : []
+  const stage = await Stage.set({ servers: schedule.initial.servers, awaited }, options)
   const executed = new ScheduleRun(stage)
   let outcome: Pick<Result, 'outcome' | 'skip' | 'why' | 'deviation'> = { outcome: 'passed' }
   try {
@@ -81,7 +86,14 @@ async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Ou
   const steps = [
     ...new Set(turns.filter((turn) => turn.choices <= choices).map((turn) => stepOf(turn, taken))),
   ]
-  return { result: { ...outcome, transcript: stage.transcript.lines, decided, steps }, choices }
+  const changes = { visible: executed.changes.list('visible'), batched: executed.changes.list('batched') }
+  const differs = turns.some(
+    (turn) =>
+      turn.choices <= choices &&
+      turn.differences.some(({ change, effect }) => change === entireChange && effect === 'visible'),
+  )
+  const ofVariant = schedule.initial.variant && { changes, ...(differs && { differsFromSpec: differs }) }
+  return { result: { ...outcome, transcript: stage.transcript.lines, decided, steps, ...ofVariant }, choices }
 }
 
 /** Delta debugging: removes ever smaller blocks of choices, as long as the same rule is violated. */

@@ -12,35 +12,37 @@ import type {
   Packet,
   Txn,
 } from '../../../../spec/broadcast/broadcast-types.js'
-import { lastLogged } from '../../../../spec/broadcast/store.js'
-import { epochOf, makeZxid } from '../../../../spec/broadcast/zxid.js'
+import { makeZxid } from '../../../../spec/broadcast/zxid.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
 import { DeviationError } from '../../suite/oracle/deviation.js'
-import { firstVote, joinLeader, dropLeader } from '../electing.js'
+import { firstVote, joinLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
-import { ownVote, expectVote, visibleWrites, writesCode } from '../served.js'
-import { initLimit, type Stage, syncLimit } from '../stage.js'
+import { ownVote, visibleWrites, writesCode } from '../served.js'
+import { initLimit, type Stage } from '../stage.js'
 import type { Vote } from '../scripted-voter.js'
 import { measureStalls } from '../../suite/measure-stalls.js'
 import { holdsWithin } from '../../suite/wait-until.js'
-import { acceptEpoch, finishSynchronization, joinEpoch, logProposals, sendDiff } from '../synchronizing.js'
 import { nameOfWrite } from '../transactions.js'
 import { DiskTracker, type DiskHistory, historyOf } from './disk-tracker.js'
 import { expectFromLeader, expectFromLearner } from './expected-packets.js'
 import { isSameHistory } from './same-history.js'
-import { sendAsLeader, sendAsLearner, writeOf } from './sent-packets.js'
+import { sendAsLeader, sendAsLearner } from './sent-packets.js'
 import { testedOf } from './initial-disks.js'
+import { installDisk } from './install-disk.js'
 import { mayGiveUp, type ScheduledEnsemble } from './schedule.js'
 import { ruleOfPacket, ruleOfSent, ruleOfVote } from './known-deviations.js'
 import type { ScheduleTurn } from './turn.js'
+import { ChangeChecks, expectNoForbiddenAck, isForbidden } from './variant/change-checks.js'
 import { placesIn } from '../../suite/oracle/failure-code.js'
 
 /** Time to wait for a packet that must not come, in milliseconds. */
 const silenceMs = 15
 /** The same if a server with a known mistake would send one. */
 const longSilenceMs = 400
+/** The same after a step that a variant has changed. */
+const changedSilenceMs = 80
 
 /** Events that a server causes itself. */
 const ownEvents: readonly string[] = ['WRITE', 'LOG', 'SYNCHRONIZED']
@@ -49,13 +51,14 @@ export class ScheduleRun {
   /** The scripted members' connections with the server, by their sids. */
   private readonly links = new Map<number, LearnerConnection | LeaderConnection>()
   private readonly disk = new DiskTracker()
+  readonly changes = new ChangeChecks()
   /** Set when the server's history differs from the model's in a permitted way, which ends the comparison. */
   private hasDiverged = false
   /** The length of the schedule's prefix that has been run. */
   choices = 0
   /** Why a deviation does not count. */
   excuse: string | undefined
-  /** The connections of the server's current role on which the suite was silent for longer than {@link maxDelay}. */
+  /** The connections of the server's current role on which the suite was silent, or owed an ACK, for longer than {@link maxDelay}. */
   private readonly neglected = new Set<LearnerConnection | LeaderConnection>()
   /** When the suite last sent its votes, by `performance.now()`. */
   private electedAt = Infinity
@@ -64,7 +67,12 @@ export class ScheduleRun {
 
   /** The shortest of the server's timeouts, in milliseconds. */
   private get maxDelay(): number {
-    return syncLimit * this.stage.tickTime
+    return this.stage.syncLimit * this.stage.tickTime
+  }
+
+  /** Milliseconds in which the server must close a connection, so that its own timeout can't be the reason. */
+  private get maxRefusalTime(): number {
+    return (initLimit * this.stage.tickTime) / 2
   }
 
   /** Throws {@link DeviationError} if the server deviates from the spec's. */
@@ -133,16 +141,21 @@ export class ScheduleRun {
   /** After a turn no other packet arrives, and no connection is closed. */
   private async expectNothingMore(turn: ScheduleTurn | undefined): Promise<void> {
     const divergences = turn?.divergences ?? []
-    await this.stage.pause(silenceMs)
-    if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
+    const differences = turn?.differences ?? []
+    await this.stage.pause(differences.length > 0 ? changedSilenceMs : silenceMs)
+    if (
+      divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0) ||
+      this.changes.forbidsFirst(differences)
+    )
       await holdsWithin(() => this.hasUnread, longSilenceMs)
     // A delay that shows on one connection can have ended another.
     for (const link of this.links.values())
-      if (performance.now() - link.lastSent > this.maxDelay) this.neglected.add(link)
+      if (performance.now() - link.waitingSince > this.maxDelay) this.neglected.add(link)
     for (const [sid, { unread, isEnded }] of this.links) {
       if (unread !== undefined) {
         const name = nameOfMessage(unread)
-        const known = ruleOfSent(divergences, sid, name)
+        // A server that lacks a variant's change must not be waived for a known bug that looks the same.
+        const known = isForbidden(differences, sid, name) ? undefined : ruleOfSent(divergences, sid, name)
         // A delay can't cause such a packet.
         if (known !== undefined) this.neglected.clear()
         const rule = known ?? ruleOfPacket[unread.type] ?? 'BROADCAST-67'
@@ -158,6 +171,9 @@ export class ScheduleRun {
           ['it stays open'],
         )
     }
+    if (turn === undefined) return
+    expectNoForbiddenAck(turn, this.links)
+    this.changes.pass(turn)
   }
 
   private get hasUnread(): boolean {
@@ -185,9 +201,12 @@ export class ScheduleRun {
         this.links.get(event.from)?.close()
         this.links.delete(event.from)
         return
-      case 'CLIENT':
+      case 'CLIENT': {
         stage.transcript.note(turn.describe())
-        return stage.requestSession(() => this.hasUnread)
+        // A variant's server may queue a request without sending anything.
+        const until = turn.sends.length === 0 ? performance.now() + longSilenceMs : Infinity
+        return stage.requestSession(() => this.hasUnread || performance.now() > until)
+      }
       case 'FOLLOWERINFO':
         // A server that does not lead refuses the connection.
         if (before.life !== 'leading') return
@@ -239,7 +258,15 @@ export class ScheduleRun {
     stage.transcript.note(describe())
     const own = await firstVote(stage)
     const { epoch, zxid } = views[leader - 1]!
-    const vote = { leader: BigInt(leader), zxid: BigInt(zxid), peerEpoch: BigInt(epoch), round: own.round }
+    const peerEpoch = BigInt(epoch)
+    // If the server has a greater zxid for the same history, it would prefer its own vote to the model's.
+    const isOwnHistory = own.peerEpoch === peerEpoch && isSameHistory(own.zxid, BigInt(zxid))
+    const vote = {
+      leader: BigInt(leader),
+      zxid: isOwnHistory ? own.zxid : BigInt(zxid),
+      peerEpoch,
+      round: own.round,
+    }
     this.electedAt = performance.now()
     for (const { sid, voter } of stage.others) {
       const state = stateOf(sid, leader, world)
@@ -260,7 +287,8 @@ export class ScheduleRun {
     this.neglected.clear()
   }
 
-  private async expectPackets({ rules, sends, servers }: ScheduleTurn): Promise<void> {
+  private async expectPackets(turn: ScheduleTurn): Promise<void> {
+    const { rules, sends, servers } = turn
     const [rule = 'BROADCAST-67'] = rules
     for (const sid of new Set(sends.map(({ to }) => to))) {
       const link = this.links.get(sid)
@@ -268,16 +296,20 @@ export class ScheduleRun {
       if (link instanceof LearnerConnection)
         await expectFromLearner(link, rule, packets as readonly LearnerPacket[])
       else if (link instanceof LeaderConnection)
-        await expectFromLeader(link, rule, packets as readonly LeaderPacket[], servers[sid - 1]!)
+        await expectFromLeader(
+          link,
+          rule,
+          packets as readonly LeaderPacket[],
+          servers[sid - 1]!,
+          this.changes.chooseComparison(turn, sid),
+        )
     }
   }
 
-  /** The server closes the connection sooner than it would leave a silent leader. */
   private async expectRefusal({ event, rules }: ScheduleTurn): Promise<void> {
     const packet = event as Packet & { readonly from: number }
     const link = this.links.get(packet.from)!
-    const limit = (initLimit * this.stage.tickTime) / 2
-    if (await link.endsWithin(limit)) return
+    if (await link.endsWithin(this.maxRefusalTime)) return
     throw new DeviationError(
       rules[0]!,
       `not-refused ${packet.type}`,
@@ -286,12 +318,16 @@ export class ScheduleRun {
     )
   }
 
-  private async expectClosedConnections({ closes, event, rules }: ScheduleTurn): Promise<void> {
+  private async expectClosedConnections(turn: ScheduleTurn): Promise<void> {
+    const { closes, event, rules } = turn
     const cause = 'from' in event ? nameOfPacket(event as Packet) : event.type
     for (const sid of closes) {
+      // If the unchanged spec keeps the connection, a server's own timeout must not pass for the change.
+      const isChange = turn.differences.some(({ reaction }) => !reaction.closes.includes(sid))
+      const within = isChange ? this.maxRefusalTime : undefined
       await this.links
         .get(sid)
-        ?.expectClosed(rules[0] ?? 'BROADCAST-67', `after ${cause}`, `stays-open ${event.type}`)
+        ?.expectClosed(rules[0] ?? 'BROADCAST-67', `after ${cause}`, `stays-open ${event.type}`, within)
       this.links.delete(sid)
     }
   }
@@ -342,42 +378,6 @@ const ruleOfLeaving = ({ before }: ScheduleTurn): string =>
 function stateOf(sid: number, leader: number, world: ScheduleTurn['world']): Vote['state'] | undefined {
   if (world?.do === 'elect') return world.quorum.includes(sid) ? 'LOOKING' : undefined
   return sid === leader ? 'LEADING' : 'FOLLOWING'
-}
-
-/** Gives the server under test its initial disk: scripted leaders of earlier epochs replicate it. */
-async function installDisk(stage: Stage, disk: Disk): Promise<void> {
-  const { acceptedEpoch, currentEpoch, snapshot, log } = disk
-  if (acceptedEpoch === 0) return
-  stage.transcript.note('leaders of earlier epochs write its disk')
-  const epochs = [...new Set([...log.map(({ zxid }) => epochOf(zxid)), currentEpoch])]
-  for (const [at, epoch] of epochs.entries())
-    await replicate(stage, epoch, {
-      snapshot: at === 0 ? snapshot : { zxid: 0, txns: [] },
-      log: log.filter(({ zxid }) => epochOf(zxid) === epoch),
-    })
-  if (acceptedEpoch > currentEpoch) {
-    const learner = await joinEpoch(stage, acceptedEpoch)
-    dropLeader(stage, learner)
-  }
-  await stage.kill()
-  await stage.start()
-  await expectVote(stage, 'BROADCAST-12', currentEpoch, BigInt(lastLogged(disk)))
-}
-
-/** A leader sends a snapshot, if there is one, and proposals, which the server logs. Then the connection is lost. */
-async function replicate(
-  stage: Stage,
-  epoch: number,
-  { snapshot, log }: Pick<Disk, 'snapshot' | 'log'>,
-): Promise<void> {
-  const transactionsOf = (txns: readonly Txn[]) => txns.map(writeOf)
-  const learner = await joinLeader(stage)
-  const { lastZxid } = await acceptEpoch(learner, epoch)
-  if (snapshot.txns.length === 0) sendDiff(learner, [], lastZxid)
-  else learner.sendSnapshot(BigInt(snapshot.zxid), transactionsOf(snapshot.txns))
-  await finishSynchronization(learner, epoch)
-  await logProposals(learner, transactionsOf(log))
-  dropLeader(stage, learner)
 }
 
 /** At the end of a schedule, clients must read the writes of the spec's server. */

@@ -13,7 +13,8 @@ import { canonical } from '../../../check/values/canonical.js'
 import { type InitialEnsemble, ensembleOf, initialOf, type State, testedOf } from './initial-disks.js'
 import { canBeRead, exposedBy } from './questions.js'
 import type { Action, ScheduleEnding, Question, Schedule, ScheduleTurn } from './turn.js'
-import { afterEvent, type KnownMistake, type FaultyServer } from './mistaken-servers.js'
+import { afterEvent, type KnownMistake, type FaultyServer, maxSteps } from './mistaken-servers.js'
+import { compareUnpatched, type UnpatchedServer } from './variant/differences.js'
 import { type WrongPacketType, type WrongPacket, wrongPackets } from './wrong-packets.js'
 
 /** The ensemble at the end of a schedule. */
@@ -30,6 +31,7 @@ interface Checkpoint {
   /** The number of turns of the server under test. */
   readonly turns: number
   readonly faulty: readonly FaultyServer[]
+  readonly unpatched: readonly UnpatchedServer[]
 }
 
 export class ScheduledEnsemble {
@@ -46,19 +48,25 @@ export class ScheduledEnsemble {
   /** Whether clients read the tree at the end. */
   isRead = false
 
-  constructor(readonly initial: InitialEnsemble) {
-    const { network, model, mistakes } = ensembleOf(initial.servers)
+  /** @param hasMistakes whether the mutants with known bugs run too */
+  constructor(
+    readonly initial: InitialEnsemble,
+    private readonly hasMistakes = true,
+  ) {
+    const { network, model, mistakes, omissions } = ensembleOf(initial)
     this.network = network
     this.model = model
     this.tested = testedOf(initial.servers) - 1
     const state = initialOf(initial)
     const server = this.serverIn(state)
-    this.checkpoints = [{ state, turns: 0, faulty: mistakes.map((mistake) => ({ mistake, server })) }]
+    const faulty = hasMistakes ? mistakes.map((mistake) => ({ mistake, server })) : []
+    const unpatched = omissions.map((omission) => ({ omission, server }))
+    this.checkpoints = [{ state, turns: 0, faulty, unpatched }]
   }
 
   /** A copy of this ensemble after the given number of choices. */
   upTo(choices: number): ScheduledEnsemble {
-    const earlier = new ScheduledEnsemble(this.initial)
+    const earlier = new ScheduledEnsemble(this.initial, this.hasMistakes)
     earlier.checkpoints.push(...this.checkpoints.slice(1, choices + 1))
     earlier.turns.push(...this.turns.slice(0, earlier.latest.turns))
     earlier.taken.push(...this.taken.slice(0, choices))
@@ -100,7 +108,7 @@ export class ScheduledEnsemble {
 
   /** Like {@link take}, for an action that is known to be among {@link choices}. */
   go(action: Action): boolean {
-    const { state: before, faulty } = this.latest
+    const { state: before, faulty, unpatched } = this.latest
     const event = this.eventOf(action)
     const first = this.nextOf(before, action)
     if (first === undefined) return false
@@ -108,6 +116,7 @@ export class ScheduledEnsemble {
     const turns = event === undefined ? [] : [this.turnOf(before, action, event, first)]
     let state = first
     for (let own = this.ownEvent(state); own !== undefined; own = this.ownEvent(state)) {
+      if (turns.length > maxSteps) throw new Error(`the server never stops taking ${own.type}`)
       const next: Action = { kind: 'local', process: this.tested, event: own }
       const after = this.model.next(state, next)
       turns.push(this.turnOf(state, next, own, after))
@@ -115,8 +124,9 @@ export class ScheduledEnsemble {
     }
     const result =
       event === undefined ? { alike: faulty, divergences: [] } : afterEvent(faulty, this.tested, turns)
-    this.turns.push(...turns.map((turn) => ({ ...turn, divergences: result.divergences })))
-    this.checkpoints.push({ state, turns: this.turns.length, faulty: result.alike })
+    const { servers, differences } = compareUnpatched(unpatched, this.tested, turns)
+    this.turns.push(...turns.map((turn) => ({ ...turn, divergences: result.divergences, differences })))
+    this.checkpoints.push({ state, turns: this.turns.length, faulty: result.alike, unpatched: servers })
     return true
   }
 
@@ -219,6 +229,7 @@ export class ScheduledEnsemble {
       rules: [rule],
       choices: this.taken.length,
       divergences: [],
+      differences: [],
       isRefused: true,
       servers: state.locals,
       views: this.views,
@@ -264,6 +275,7 @@ export class ScheduledEnsemble {
       rules,
       choices: this.taken.length,
       divergences: [],
+      differences: [],
       servers: state.locals,
       views: this.viewsOf(state),
     }

@@ -8,6 +8,7 @@ import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world
 import type { NetworkAction } from '../../../check/model/network.js'
 import type { InitialEnsemble } from './initial-disks.js'
 import type { ServerStep, Divergence } from './mistaken-servers.js'
+import type { Difference } from './variant/differences.js'
 import type { WrongPacketType } from './wrong-packets.js'
 
 /** A nondeterministic choice of the model: a packet's delivery or loss, a server's internal step, or an action of the world. */
@@ -25,6 +26,8 @@ export interface ScheduleTurn extends ServerStep {
   readonly choices: number
   /** The known bugs that this turn's choice exposes, each with the reaction of a server that has the bug. */
   readonly divergences: readonly Divergence[]
+  /** With a variant: its changes that matter to this turn's choice, each with the reaction of a server that lacks the change. */
+  readonly differences: readonly Difference[]
   /** Set if the event is a packet that the rules forbid, so that the server must close the connection. */
   readonly isRefused?: true
   /** The model's state of each server before the turn, in the order of their sids. */

@@ -1,4 +1,4 @@
-/** The report's section for `zoospec conform --variant`: how many cases have exercised the user's protocol change, and what is untested. */
+/** The report's section for `--variant`: how many cases have exercised the user's protocol change, and what is untested. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { type Case, hasCommand } from '../case.js'
@@ -13,6 +13,17 @@ export interface VariantSummary {
   readonly fixedCases: number
   /** The variant's new requests, which have no wire format. */
   readonly notSent: readonly string[]
+  /** Only in the peer suite, whose `changedCases` are the schedules in which the server has passed a step that the spec would fail. */
+  readonly transitions?: readonly ObservedTransition[]
+}
+
+/** A transition that the variant changes. */
+interface ObservedTransition {
+  readonly name: string
+  /** The number of schedules in which the server has passed a step that it would fail without this change. */
+  readonly observedIn: number
+  /** Whether a difference was tolerated, because a real server chooses which proposals it logs together. */
+  readonly dependsOnBatches: boolean
 }
 
 const hasFixedAnswers = (each: Case): boolean =>
@@ -41,9 +52,37 @@ export const isUnexercised = ({ changedCases, notSent }: VariantSummary): boolea
 /** The lines of a report; none without a variant. */
 export function formatVariant(summary: VariantSummary | undefined): readonly string[] {
   if (summary === undefined) return []
-  const { id, title, changedCases, fixedCases, notSent } = summary
-  const lines = [
+  const { id, title, transitions } = summary
+  return [
     `variant ${id}: ${title}`,
+    ...(transitions ? formatSchedules(summary, transitions) : formatCases(summary)),
+  ]
+}
+
+function formatSchedules(
+  { changedCases, fixedCases }: VariantSummary,
+  transitions: readonly ObservedTransition[],
+): readonly string[] {
+  return [
+    changedCases === 0
+      ? 'not shown: the server has passed no step that the unchanged spec would fail'
+      : `in ${numbered(changedCases, 'schedule')}, the server has passed a step that the unchanged spec would fail`,
+    ...transitions.map(({ name, observedIn, dependsOnBatches }) => {
+      if (observedIn > 0) return `  observed      ${name}, in ${numbered(observedIn, 'schedule')}`
+      const why = dependsOnBatches
+        ? 'it depends on how the server batches its log'
+        : 'no schedule has shown its effect'
+      return `  not observed  ${name}: ${why}`
+    }),
+    ...(fixedCases > 0
+      ? [`${numbered(fixedCases, 'hand-written case')} expected the spec, not the variant`]
+      : []),
+  ]
+}
+
+function formatCases(summary: VariantSummary): readonly string[] {
+  const { changedCases, fixedCases, notSent } = summary
+  const lines = [
     isUnexercised(summary)
       ? 'not exercised: the variant differs from the spec in no case that was played; write one for --case FILE'
       : `the variant differs from the spec in ${numbered(changedCases, 'case')}`,
