@@ -44,6 +44,16 @@ test('the spec and a variant differ only in the variant’s changes', async (t) 
   t.is(text.match(/^ {2}[-+~] /gm)?.length, 1)
 })
 
+test('each changed transition has its place in Apache’s source', async (t) => {
+  const { text } = await diff('spec', 'spec/variants/acks-outlive-connection.ts')
+  const [, places = ''] = text
+    .replaceAll(/\s+/g, ' ')
+    .split("in Apache's source leader: CLOSED (BROADCAST-61) ")
+  // The first names are those of the rule's section, and the last those of its deviation.
+  t.regex(places, /^Leader\.lead, .*, Leader\.removeLearnerHandler, Leader\.processAck $/)
+  t.notRegex((await diff('spec', 'spec')).text, /Apache/)
+})
+
 test('a built checkout is a version: this one is the spec', async (t) => {
   for (const folder of ['.', 'dist']) t.regex((await diff('spec', folder)).text, /nothing differs/)
   const { text } = await diff(variantFile(t), resolve('.'))

@@ -3,7 +3,7 @@ import test from 'ava'
 import { rules, specPage } from '../../src/base/io/read-rules.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 import { sitePages } from '../../src/site/site-pages.js'
-import { sourceHeading } from '../../tools/generate/spec-editions.js'
+import { sourceHeading } from '../../src/base/io/apache-code.js'
 import { parseDeviations } from '../../tools/traceability/deviation-notes.js'
 import { readApacheClasses, withApacheClasses } from '../support/apache-classes.js'
 

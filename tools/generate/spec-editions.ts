@@ -5,13 +5,12 @@
 import { hash } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { sourceHeading } from '../../src/base/io/apache-code.js'
 import { editionPattern, rules, specPage } from '../../src/base/io/read-rules.js'
 import { parseRule } from '../../src/base/rules/rule-clauses.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 
 export const editionsFile = 'spec/editions.txt'
-/** This section of a chapter requires nothing. */
-export const sourceHeading = "In Apache's source"
 const removed = 'removed'
 
 type Requirement = readonly [name: string, digest: string]

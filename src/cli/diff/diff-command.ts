@@ -2,8 +2,10 @@
 import { mkdirSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
+import { findApacheCode } from '../../base/io/apache-code.js'
 import { compareMachines } from '../../check/diff/compare-machines.js'
 import { diffFiles } from '../../check/diff/diff-pictures.js'
+import { formatApacheCode } from '../../check/diff/format-apache-code.js'
 import { formatComparison } from '../../check/diff/format-comparison.js'
 import { formatDiff } from '../../check/diff/format-diff.js'
 import { compareRules } from '../../check/diff/rule-diff.js'
@@ -27,6 +29,7 @@ export const syntax = defineSyntax({
   FILE      a variant, which is a file that changes the spec
   DIR       another checkout of zoospec, which must have been built
 If a variant replaces a function, the transitions that use it are shown as changed, even if its source text is the same.
+For each changed transition, it lists the classes and methods of Apache's server that implement its rules.
 Exit codes: 0: compared; 2: there is no such version. With --check also 1: at least one version violates a rule; 3: the check is inconclusive.`,
   positional: { min: 2, max: 2, missing: 'zoospec diff needs two versions, such as spec and ./my-change.ts' },
   flags: {
@@ -55,6 +58,7 @@ export async function diffWith(
   const isOneCheckout = versions.every(({ built }) => built === undefined)
   const machines = compareMachines(versions[0].machines, versions[1].machines, isOneCheckout, capturedBy)
   output.write(formatDiff(...versions, machines, compareRules(...versions), output.look))
+  output.write(formatApacheCode(machines, findApacheCode, output.look))
 
   const { out } = flags
   let isWritten = true
