@@ -21,7 +21,13 @@ const afterTrunc = 'BROADCAST-64 after TRUNC'
 export const settingWithout = (repairs: readonly string[], servers: number): readonly string[] =>
   servers <= 2 && repairs.includes('BROADCAST-64') ? [...repairs, afterTrunc] : repairs
 
-export const lacks = (
+/** Counts the calls of {@link lacks}. No machine reads it; it tells the checker which steps can depend on the protocol. */
+export const questions = { asked: 0 }
+
+export function lacks(
   { ensemble }: Pick<Store, 'ensemble'>,
   repair: OptionalRepair | typeof afterTrunc,
-): boolean => ensemble.without?.includes(repair) === true
+): boolean {
+  questions.asked++
+  return ensemble.without?.includes(repair) === true
+}

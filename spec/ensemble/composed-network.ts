@@ -90,6 +90,7 @@ export function composedNetwork(
       ...(timeoutsOf(stepElection, voters[process]!, election) as readonly ComposedEvent[]),
       ...broadcast.events(process, server),
     ],
+    isTimer: broadcast.isTimer,
     arrival(from: number, lane: number, message: Message): ComposedEvent {
       if (lane !== notifications) return broadcast.arrival(from, lane, message as Packet)
       return { type: 'NOTIFICATION', from: from + 1, ...(message as Notification) }

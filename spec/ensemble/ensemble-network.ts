@@ -15,6 +15,7 @@ import * as invariants from './ensemble-invariants.js'
 import { isWithin } from './ensemble-invariants.js'
 import {
   newServer,
+  roleOf,
   stepServer,
   type Event,
   type Machines,
@@ -40,7 +41,9 @@ import { serverName } from '../quorum/server-name.js'
 import { showServer, showWorld } from './show-ensemble.js'
 import { proposalsOf, servedNotes, shownNotes } from './shown-notes.js'
 import { tellEvent } from './tell-event.js'
+import { isTimer, ping, pingsDue } from './timers.js'
 import { worldSteps } from './world-steps.js'
+import { isAfterEvent } from '../notation/after-events.js'
 import { subsets } from '../notation/subsets.js'
 
 /** The members of an ensemble, and its initial state. */
@@ -72,7 +75,7 @@ export type Seen =
   | { readonly type: 'broken'; readonly rule: string; readonly found: string }
 
 /** A server's disk completes a write: of a proposal to its log (LOG), or any other that it waits for (WRITE). */
-const ownEvents = ['WRITE', 'LOG'] as const
+const ownEvents: readonly Event[] = [{ type: 'WRITE' }, { type: 'LOG' }]
 
 export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
   const all = Array.from({ length: setup.servers + setup.observers }, (_, at): Sid => at + 1)
@@ -95,6 +98,11 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     return machines.server.can(server.life, server.peer, event as never)
   }
 
+  function timersOf(server: Server): readonly Event[] {
+    const types = 'state' in server ? machines[roleOf(server)].eventsIn?.(server.state) : undefined
+    return types?.map((type) => ({ type })).filter(isAfterEvent) ?? []
+  }
+
   return {
     name: 'ensemble',
     ensemble,
@@ -115,7 +123,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     },
 
     events(_process: number, server: Server): readonly Event[] {
-      const own = ownEvents.map((type): Event => ({ type })).filter((event) => can(server, event))
+      const own = [...ownEvents, ...timersOf(server)].filter((event) => can(server, event))
       if (server.life !== 'leading') return own
       const { learners, database } = server.peer
       const ready = learners.flatMap(({ sid, stage, snapshot }) =>
@@ -123,15 +131,16 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
           ? caughtBy(snapshot, database.txns).map((fuzzy) => synchronized(sid, fuzzy, setup.holdsBack))
           : [],
       )
-      return [...own, ...ready]
+      return [...own, ...ready, ...(machines.sendsPings ? pingsDue(server) : [])]
     },
+    isTimer,
 
     arrival: (from: number, _lane: number, packet: Packet): Event =>
       ({ ...packet, from: from + 1 }) as Arrival<Packet> & Event,
     closed: (from: number): Event => ({ type: 'CLOSED', from: from + 1 }),
 
     step(_process: number, server: Server, event: Event) {
-      const taken = stepServer(machines, server, event)
+      const taken = event.type === 'PING_DUE' ? ping(server, event) : stepServer(machines, server, event)
       // ENSEMBLE-10: a request without any effect was not taken.
       const isRequest = event.type === 'CLIENT' || event.type === 'RECONFIG'
       if (taken === null || (isRequest && isIdle(server, taken))) return null

@@ -41,6 +41,8 @@ export interface Stepper<Context, Event> {
   initial?(context: Context): { readonly value: string; readonly context: Context }
   /** Whether the machine ends in a state: `left` unless a variant changes it. */
   isFinal?(state: string): boolean
+  /** The types of the events on which a state has transitions. A variant's timers are among them. */
+  eventsIn?(state: string): readonly string[]
 }
 
 /** The three machines of a server. */
@@ -48,6 +50,8 @@ export interface Machines {
   readonly server: Stepper<ServerContext, ServerEvent>
   readonly follower: Stepper<FollowerContext, FollowerEvent>
   readonly leader: Stepper<LeaderContext, LeaderEvent>
+  /** Whether leaders send PING. It changes no state in the spec, so only a variant that changes its effect needs it. */
+  readonly sendsPings?: boolean
 }
 
 /** A looking server, whose log has the writes of the ensemble's common history. */
@@ -230,5 +234,5 @@ function afterRole(
   return begun(machines, left.value, withoutEffects(left.context), undefined, { ...made, ...both })
 }
 
-const roleOf = ({ life }: { readonly life: 'following' | 'leading' }) =>
+export const roleOf = ({ life }: { readonly life: 'following' | 'leading' }) =>
   life === 'leading' ? 'leader' : 'follower'

@@ -2,7 +2,14 @@
 import type { FollowerContext, FollowerEvent } from '../broadcast/follower-actions.js'
 import type { LeaderContext, LeaderEvent } from '../broadcast/leader-context.js'
 import type { Sid } from '../broadcast/zxid.js'
+import type { AfterEvent } from '../notation/after-events.js'
 import type { ServerContext, ServerEvent } from './server-machine.js'
+
+/** A leader's PING to a learner is due. */
+export interface PingDue {
+  readonly type: 'PING_DUE'
+  readonly to: Sid
+}
 
 export type Life = 'down' | 'looking' | 'following' | 'leading'
 
@@ -19,5 +26,5 @@ interface RoleFields {
   readonly ended?: readonly Sid[]
 }
 
-/** The events of all three machines of a server. */
-export type Event = ServerEvent | FollowerEvent | LeaderEvent
+/** The events of all three machines of a server, and of its timers. */
+export type Event = ServerEvent | FollowerEvent | LeaderEvent | PingDue | AfterEvent

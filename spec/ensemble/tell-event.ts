@@ -1,6 +1,7 @@
 /** Describes a server's event in words, such as "writes 2 to currentEpoch", for counterexamples and scenarios. */
 import type { Disk, Packet } from '../broadcast/broadcast-types.js'
 import { formatZxid } from '../broadcast/zxid.js'
+import { isAfterEvent } from '../notation/after-events.js'
 import type { Event, Server } from './ensemble-server.js'
 import { formatMembers, formatPacket, formatTxns } from './format-ensemble.js'
 import { serverName } from '../quorum/server-name.js'
@@ -8,12 +9,15 @@ import { serverName } from '../quorum/server-name.js'
 /** Without the server's name. */
 export function tellEvent(event: Event, before: Server, after: Server): string {
   const named = (sid: number): string => serverName(sid, before.peer.ensemble)
+  if (isAfterEvent(event)) return `sees its timer fire (${event.type})`
   switch (event.type) {
     case 'WRITE':
     case 'LOG':
       return tellWrites(before.peer.disk, after.peer.disk) || tellRewrite(event.type, before)
     case 'SYNCHRONIZED':
       return `synchronizes ${named(event.to)}${event.fuzzy.length > 0 ? `, by a snapshot that caught write ${event.fuzzy.join(', ')}` : ''}`
+    case 'PING_DUE':
+      return `pings ${named(event.to)}`
     case 'CLOSED':
       return `finds the connection to ${named(event.from)} closed`
     case 'ELECTED':

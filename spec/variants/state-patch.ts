@@ -106,6 +106,8 @@ export interface StateAddition {
   readonly type?: StatePatch['type']
   readonly states?: Readonly<Record<string, StateAddition>>
   readonly on?: Readonly<Record<string, NewTransition | readonly NewTransition[] | string>>
+  /** Timers by their delay, for `leader` and `follower`. A timer may fire at any moment while its state is active. */
+  readonly after?: Readonly<Record<string, NewTransition | readonly NewTransition[] | string>>
   readonly always?: NewTransition | readonly NewTransition[] | string
   readonly entry?: Named | readonly Named[]
   readonly exit?: Named | readonly Named[]

@@ -4,6 +4,7 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import type { Reactions, TransactionTypes } from '../files/replicas/release.js'
+import { withAfterEvents } from '../notation/after-events.js'
 import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
 import type { VariantBounds } from './model-bounds.js'
@@ -155,5 +156,5 @@ export function varied<Machine extends AnyStateMachine>(
   const change = variant?.machines[machine.id]
   if (change === undefined) return machine
   // A change keeps the types of context, events and input.
-  return change(machine) as Machine
+  return withAfterEvents(change(machine)) as Machine
 }

@@ -90,18 +90,28 @@ test.serial(
   'a changed transition that no model can take is not exercised, even if the rest has run',
   async (t) => {
     const flags = '--model ensemble --epochs 1 --crashes 0 --no-beyond'.split(' ')
-    for (const event of ['PING', 'REVALIDATE']) {
+    const closes = "{ actions: 'closeConnection' }"
+    for (const [states, reason] of [
+      [
+        `broadcast: { on: { REVALIDATE: ${closes} } }`,
+        /reason: follower broadcast: REVALIDATE.*no model sends/,
+      ],
+      [
+        `synchronization: { states: { awaitingUptodate: { on: { PING: ${closes} } } } }`,
+        /reason: follower synchronization.awaitingUptodate: PING.*leaders ping only/,
+      ],
+    ] as const) {
       const file = temporaryFile(
         t,
         'change.mjs',
         `import { chain, patch } from 'zoospec/variant'
       import { variant as batched } from ${JSON.stringify(new URL('../../../docs/examples/batched-acks.ts', import.meta.url).href)}
-      const closing = patch({ states: { broadcast: { on: { ${event}: { actions: 'closeConnection' } } } } })
+      const closing = patch({ states: { ${states} } })
       export const variant = { ...batched, machines: { ...batched.machines, follower: chain(batched.machines.follower, closing) } }`,
       )
       const { code, text } = await run('--variant', file, ...flags)
       t.is(code, 3)
-      t.regex(text, new RegExp(`reason: follower broadcast: ${event}.*no model sends ${event}`))
+      t.regex(text, reason)
     }
   },
 )

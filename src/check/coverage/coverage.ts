@@ -31,6 +31,8 @@ export interface CoverageSummary {
   readonly transitions: readonly TransitionCount[]
   /** Whether any step of a variant's machines differed from the spec's; absent without a variant. */
   readonly exercised?: boolean
+  /** Whether a step on zoospec's protocol would have had another outcome on Apache's; absent without a variant. */
+  readonly dependsOnProtocol?: true
   /** Each kind of difference that `replaces` excused; absent if there is none. */
   readonly excused?: readonly ExcusedDifference[]
   /** The reasons for which some state didn't have to reach the goal; absent if there is none. */
@@ -65,7 +67,7 @@ export class Coverage {
   blocks: ReadonlyMap<string, boolean> = new Map()
   /** The rules that the transitions of the unchanged machines name. */
   readonly specRules = new Set<string>()
-  /** How often {@link differ} was called. */
+  /** How often {@link differ} or {@link dependOnProtocol} was called. A later run can't reuse such a step. */
   differences = 0
   /** How often a machine was called in a way that can run a variant's code. */
   changedCalls = 0
@@ -78,6 +80,7 @@ export class Coverage {
   private readonly displaced = new Set<Transition>()
   private readonly succeeded = new Map<string, boolean>()
   private exercised: boolean | undefined
+  private dependsOnProtocol = false
   /** While {@link keep} runs a step, its transitions are collected here instead of being counted. */
   private keeping: number[] | undefined
 
@@ -142,6 +145,12 @@ export class Coverage {
     }
   }
 
+  /** To be called for a step that would have another outcome on Apache's protocol. */
+  dependOnProtocol(): void {
+    this.dependsOnProtocol = true
+    this.differences++
+  }
+
   /** Runs a step whose outcome is cached from now on. {@link use} counts its transitions. */
   keep<Outcome>(step: () => Outcome): { readonly outcome: Outcome; readonly taken: TransitionNumbers } {
     const taken: number[] = []
@@ -177,6 +186,7 @@ export class Coverage {
       this.added.list(),
       this.mixed,
       this.blocks,
+      this.dependsOnProtocol,
     )
   }
 
@@ -216,6 +226,7 @@ export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary
     variables.list(),
     trueInAny(parts.map(({ mixed = {} }) => mixed)),
     trueInAny(parts.map(({ blocks = {} }) => blocks)),
+    parts.some(({ dependsOnProtocol }) => dependsOnProtocol),
   )
   return withWaived(
     all,
@@ -246,8 +257,10 @@ const buildCovered = (
   added: readonly AddedVariable[],
   mixed: ReadonlyMap<string, boolean>,
   blocks: ReadonlyMap<string, boolean>,
+  dependsOnProtocol: boolean,
 ): CoverageSummary => ({
   transitions,
+  ...(dependsOnProtocol && { dependsOnProtocol }),
   ...(exercised !== undefined && { exercised }),
   ...(excused.length > 0 && { excused }),
   ...(succeeded.size > 0 && { succeeded: Object.fromEntries(succeeded) }),

@@ -7,8 +7,11 @@ import { formatTransition } from './format-transition.js'
  */
 const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches', 'watchLife']
 
-/** Real servers send these packets because of timers and sessions, which the models of ensembles lack. */
-export const neverSent = ['PING', 'REVALIDATE']
+/** The packets that real servers get in more states than the servers of our models. */
+const unsentPackets = {
+  PING: 'leaders ping only the learners that have got UPTODATE',
+  REVALIDATE: 'no model sends REVALIDATE',
+}
 
 /** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
 export const isExercised = (summary: CoverageSummary): boolean =>
@@ -59,19 +62,24 @@ function inMachines({ transitions, exercised }: CoverageSummary): readonly strin
   })
 }
 
-/** No bounds can reach these transitions, unless the variant sends the packet itself. */
-export function onUnsentPackets({ transitions }: CoverageSummary): readonly string[] {
+/** The transitions of the leader and the follower on an event that a variant changes or removes. */
+export function findChangesOn(event: string, { transitions }: CoverageSummary): readonly TransitionCount[] {
   const ofRoles = transitions.filter(({ machine }) => machine === 'leader' || machine === 'follower')
-  const isSent = (event: string) => ofRoles.some((each) => each.event === event && each.taken > 0)
   // A state that is renamed or split keeps its behaviour, although its transitions are gone and new.
   const isChanged = ({ change, isOriginal, machine, source }: TransitionCount): boolean =>
     change === 'gone'
       ? ofRoles.some((each) => each.machine === machine && each.source === source && each.change !== 'gone')
       : change === 'changed' || isOriginal === true
-  return ofRoles
-    .filter((each) => neverSent.includes(each.event) && !isSent(each.event) && isChanged(each))
-    .map((each) => `${formatTransition(each)}: no model sends ${each.event}`)
+  return ofRoles.filter((each) => each.event === event && isChanged(each))
 }
+
+/** No bounds can reach these transitions, unless the variant sends the packet itself. */
+export const onUnsentPackets = (summary: CoverageSummary): readonly string[] =>
+  Object.entries(unsentPackets).flatMap(([event, reason]) => {
+    const changed = findChangesOn(event, summary)
+    const isTested = changed.some(({ taken, differs }) => taken > 0 || differs)
+    return isTested ? [] : changed.map((each) => `${formatTransition(each)}: ${reason}`)
+  })
 
 function explain({ source, event, guard }: TransitionCount, all: readonly TransitionCount[]): string {
   const taken = all.filter((each) => each.taken > 0)

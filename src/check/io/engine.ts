@@ -10,6 +10,7 @@ import { procedures } from '../models/lists/procedure-space.js'
 import { ownRecipes } from '../models/recipes/own-recipe.js'
 import { ModelWalk } from '../replay/model-walk.js'
 import type { Engine } from '../run/context.js'
+import { sparingElections } from '../run/spare-election.js'
 import { checkMutant } from './check-mutant.js'
 import { exploreSpace } from './explore-space.js'
 import { memoryTaken } from './memory.js'
@@ -29,7 +30,7 @@ const usualGuidedSteps = 400_000
 export const fileModels = { procedures, ownRecipes }
 
 /** The engine of this package. */
-export const engine: Engine = {
+export const engine: Engine = sparingElections({
   models: builtInModels,
   async runCheck(request, options, onProgress, signal) {
     // Builds the model before any thread starts, so that an invalid request fails as an input error.
@@ -49,7 +50,7 @@ export const engine: Engine = {
   },
   mutated: ['election', 'leader', 'follower', 'server'],
   checkMutant,
-}
+})
 
 async function explore(
   space: Space,

@@ -1,6 +1,7 @@
 /** Loads a variant (a user's change of the spec) from its file, and validates its fields, rule ids and changed machines. */
 import { readFileSync } from 'node:fs'
 import { StateMachine, type AnyStateMachine } from 'xstate'
+import { withAfterEvents } from '../../../spec/notation/after-events.js'
 import { changedProtocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { type Change, type Variant, VariantError } from '../../../spec/variants/variant.js'
@@ -87,7 +88,7 @@ function tryChange(id: string, change: Change, machines: readonly AnyStateMachin
     throw new InputError(`${path}: machines.${id} must return a machine, found ${describeValue(made)}`)
   if (made.id !== id)
     throw new InputError(`${path}: machines.${id} must keep the machine's id ${id}, found ${made.id}`)
-  const fixed = refusalOf(made, machine)
+  const fixed = refusalOf(withAfterEvents(made), machine)
   if (fixed !== null) throw new InputError(`${path}: ${fixed}`)
 }
 

@@ -69,6 +69,8 @@ export interface ModelOption {
   readonly mixes?: true
   /** Whether its servers can run without zoospec's repairs of the protocol, with the bound `without`. */
   readonly undoesRepairs?: true
+  /** Whether `epochs` bounds its elections. The bound `spare` then adds one that serves only to reach the goal. */
+  readonly countsElections?: boolean
   /** Whether majorities always decide, so that a variant's quorums are refused. */
   readonly onlyMajorities?: true
   /** The models whose invariants this model can check (default: only its own). */

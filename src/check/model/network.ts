@@ -72,6 +72,8 @@ export interface Network<Local, Event, Message, World, Note, View> {
   initial(): { readonly locals: readonly Local[]; readonly world: World }
   /** The events that a process can take by itself, as plain data in a fixed order. */
   events(process: number, local: Local): readonly Event[]
+  /** Whether one of these events can recur for ever. `spaces/timer-limit.ts` bounds the messages that it causes. */
+  isTimer?(event: Event): boolean
   /** The event of a message's arrival. */
   arrival(from: number, lane: number, message: Message): Event
   /** The event of the end of a connection. */

@@ -13,6 +13,7 @@ export const listBoundNames = (model: ModelOption): readonly string[] => [
   ...Object.keys(model.bounds),
   ...(model.mixes ? ['upgrade', 'partial'] : []),
   ...(model.undoesRepairs ? ['without'] : []),
+  ...(model.countsElections ? ['spare'] : []),
 ]
 
 /** Throws an {@link InputError} for an unknown model or bound. */

@@ -35,6 +35,7 @@ import { type BuildNetwork, mixedNetwork } from '../upgrade/mixed-network.js'
 import { replicasOption } from '../upgrade/replicated-parts.js'
 import { replicas } from './replicas/replicas-model.js'
 import { refinement } from './refinement-model.js'
+import { withSpareElection } from './spare-election.js'
 import { subsystems, type Subsystem } from './subsystems.js'
 
 /** A model with its options, and the function that makes its space. */
@@ -53,15 +54,16 @@ const mixing = (
   mixes: true,
   make: (bounds, variant) =>
     encode(
-      bounds['upgrade']
-        ? mixedNetwork(build, { ...bounds, empty: true }, variant)
-        : (build(bounds, variant) as AnyNetwork),
+      withSpareElection(bounds, (plain) =>
+        plain['upgrade'] ? mixedNetwork(build, { ...plain, empty: true }, variant) : build(plain, variant),
+      ),
       bounds,
     ),
 })
 
 const ensembleModel: BuiltInModel = {
   name: 'ensemble',
+  countsElections: true,
   undoesRepairs: true,
   never: ofChangingMembers,
   about: 'a leader, its learners, crashes and cut links; an election is one step',
@@ -86,6 +88,7 @@ const ensembleModel: BuiltInModel = {
 export const refinementModel: BuiltInModel = {
   ...ensembleModel,
   name: refinementName,
+  countsElections: false,
   about: 'the ensemble beside the proved abstract protocol',
   make: (bounds, variant) => networkSpace(refinement(bounds, variant)),
 }
@@ -106,6 +109,7 @@ const broadcastAlone: BuiltInModel = {
 
 const reconfigurationModel: BuiltInModel = {
   name: 'reconfiguration',
+  countsElections: true,
   undoesRepairs: true,
   about: 'an ensemble whose members change: servers join, leave, change roles, and lead without a vote',
   machines: ['server', 'leader', 'follower'],
@@ -129,6 +133,7 @@ const reconfigurationModel: BuiltInModel = {
 const changingRefinementModel: BuiltInModel = {
   ...reconfigurationModel,
   name: changingRefinementName,
+  countsElections: false,
   about: 'an ensemble whose members change, beside the proved abstract protocol',
   make(bounds, variant) {
     const network = changingRefinementNetwork(bounds, variant)
@@ -140,6 +145,7 @@ const changingRefinementModel: BuiltInModel = {
 
 const restorationModel: BuiltInModel = {
   name: 'restoration',
+  countsElections: true,
   never: ofChangingMembers,
   about: 'an ensemble that restores a backup while servers crash',
   machines: ['restoration', 'server', 'leader', 'follower'],
@@ -148,11 +154,16 @@ const restorationModel: BuiltInModel = {
   small: { servers: 2 },
   checksAlso: ['ensemble'],
   make: (bounds, variant) =>
-    networkSpace(networkWithChecks(restoration(bounds, variant), variant, { ensemble: (state) => [state] })),
+    networkSpace(
+      withSpareElection(bounds, (plain) =>
+        networkWithChecks(restoration(plain, variant), variant, { ensemble: (state) => [state] }),
+      ),
+    ),
 }
 
 const answersModel: BuiltInModel = {
   name: 'answers',
+  countsElections: true,
   undoesRepairs: true,
   never: ofChangingMembers,
   about: 'clients of one server or several: their writes, reads and syncs, and each answer',

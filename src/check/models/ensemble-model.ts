@@ -1,4 +1,5 @@
 /** Builds the model of `zoospec check --model ensemble` (Zab with atomic elections) from the spec's machines, or a user's variant of them. */
+import type { AnyStateMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
@@ -10,6 +11,8 @@ import { inParts, type InParts } from '../model/in-parts.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine, uncountedMachine } from '../coverage/covered-steps.js'
+import { notingProtocol } from '../coverage/protocol-steps.js'
+import { changesPing } from '../coverage/changes-ping.js'
 import type { Network } from '../model/network.js'
 import { withSymmetryCheck } from './symmetry-check.js'
 import { withinBudget } from './budget.js'
@@ -90,10 +93,15 @@ export function unboundedEnsemble(setup: EnsembleSetup, variant?: Variant): Unbo
 
 /** The machines of a server, compiled. */
 export function machinesOf(variant?: Variant, coverage = new Coverage()): Machines {
+  function compile<Machine extends AnyStateMachine>(machine: Machine) {
+    const covered = coveredMachine(machine, variant, coverage)
+    return variant === undefined ? covered : notingProtocol(covered, machine, variant, coverage)
+  }
   return {
-    server: coveredMachine(serverMachine, variant, coverage),
-    follower: coveredMachine(followerMachine, variant, coverage),
-    leader: coveredMachine(leaderMachine, variant, coverage),
+    server: compile(serverMachine),
+    follower: compile(followerMachine),
+    leader: compile(leaderMachine),
+    sendsPings: changesPing(variant),
   }
 }
 
@@ -102,4 +110,5 @@ export const uncountedMachines = (variant: Variant): Machines => ({
   server: uncountedMachine(serverMachine, variant),
   follower: uncountedMachine(followerMachine, variant),
   leader: uncountedMachine(leaderMachine, variant),
+  sendsPings: changesPing(variant),
 })

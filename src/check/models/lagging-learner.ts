@@ -6,6 +6,7 @@ import type { AnsweringEvent, AnsweringServer } from '../../../spec/answers/answ
 import type { Kind } from '../../../spec/answers/answers-machine.js'
 import type { AnswersWorld, AskAction } from '../../../spec/answers/answers-world.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
+import { isTimer } from '../../../spec/ensemble/timers.js'
 import type { Network, NetworkState, WorldStep } from '../model/network.js'
 import { networkModel } from '../spaces/network-model.js'
 import { canonical } from '../values/canonical.js'
@@ -85,7 +86,9 @@ function runRequests<World extends CountingWorld, Note, View>(
     for (let steps = 0; steps < maxSteps; steps++) {
       const action = model
         .actions(state)
-        .find((each) => each.kind === 'local' || (each.kind === 'deliver' && each.to !== learner))
+        .find((each) =>
+          each.kind === 'local' ? !isTimer(each.event) : each.kind === 'deliver' && each.to !== learner,
+        )
       if (action === undefined) break
       state = model.next(state, action)
     }

@@ -221,7 +221,7 @@ const commutes = because(
 )
 const notSent = because(
   'equivalent',
-  'the models send no PING, SYNC or REVALIDATE, since these change no state (BROADCAST-59); spec/broadcast tests them',
+  'PING, SYNC and REVALIDATE change no state (BROADCAST-59), and these models need no response to them; spec/broadcast tests them',
 )
 const nothingToDo = because('equivalent', 'the actions change nothing if the guard fails')
 
@@ -467,11 +467,7 @@ export const survivors: readonly Survivor[] = [
     'leader/broadcast.SYNCHRONIZED#2/drop-guard',
   ),
   ...nothingToDo('leader/broadcast.LOG/drop-guard'),
-  ...notSent(
-    'leader/broadcast.PING/remove',
-    'leader/broadcast.SYNC/remove',
-    'leader/broadcast.REVALIDATE/remove',
-  ),
+  ...notSent('leader/broadcast.SYNC/remove', 'leader/broadcast.REVALIDATE/remove'),
   ...mayBeSaved('leader/broadcast.SNAPSHOT/drop-action-writeSnapshot', 'leader/broadcast.SNAPSHOT/remove'),
   ...failsLess(
     'leader/broadcast.DISK_ERROR/negate-guard',
@@ -492,7 +488,6 @@ export const survivors: readonly Survivor[] = [
   ...mayBeSaved('follower/broadcast.SNAPSHOT/drop-action-writeSnapshot'),
   ...notSent(
     'follower/broadcast.PING/drop-action-answerPing',
-    'follower/broadcast.PING/remove',
     'follower/broadcast.SYNC/remove',
     'follower/broadcast.REVALIDATE/remove',
   ),

@@ -1,4 +1,5 @@
 /** Diagnoses an action that `zoospec replay` can't take: is it mistyped in the counterexample's file, or valid but not enabled? */
+import { isTimer } from '../../../spec/ensemble/timers.js'
 import { didYouMean } from '../model/input-error.js'
 import type { NetworkAction } from '../model/network.js'
 import type { AnyModel } from '../model/space.js'
@@ -31,7 +32,9 @@ function unnamed(
 ): string | null {
   const names = Object.keys(stages)
   const name = nameOf(Object(action))
-  if (!names.includes(name)) return `there is no action ${name}; there are ${listed(names, name)}`
+  // Only a variant has timers, and without it they are refused like any other of its steps.
+  if (!names.includes(name) && !isTimer({ type: name }))
+    return `there is no action ${name}; there are ${listed(names, name)}`
   return strangeProcess(Object(action) as NetworkAction<unknown>, processes)
 }
 

@@ -1,4 +1,5 @@
 /** Finds the steps of a counterexample in which a variant (a user's change of the spec) behaves differently from the spec. */
+import type { PingDue } from '../../../spec/ensemble/server-state.js'
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
 
@@ -22,7 +23,9 @@ export function variantSteps(
     const isAllowed = orNull(() =>
       (spec.allActions?.(before) ?? spec.actions(before)).map(canonical).includes(canonical(action)),
     )
-    return isSame === true && isAllowed !== false ? [] : [at + 1]
+    // The spec's leaders ping too, although its model leaves that out.
+    const isPing = spec.vocabulary?.nameOf(action) === ('PING_DUE' satisfies PingDue['type'])
+    return isSame === true && (isAllowed !== false || isPing) ? [] : [at + 1]
   })
 }
 

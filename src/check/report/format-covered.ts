@@ -1,7 +1,6 @@
 /** Formats transition coverage for the model checker's summary: the transitions that a user has changed, or those never taken. */
 import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
-import { neverSent } from '../coverage/untested-parts.js'
 import { amount } from '../../base/text/format-numbers.js'
 
 /** The most transitions that are named. */
@@ -35,10 +34,10 @@ export function formatMissingEvents({ transitions }: CoverageSummary): string | 
   const missing = [...new Set(changed.map(({ event }) => event))].filter((event) =>
     ofServers
       .filter((each) => each.event === event)
-      .every(({ taken, change }) => taken === 0 && (change === 'new' || neverSent.includes(event))),
+      .every(({ taken, change }) => taken === 0 && (change === 'new' || event === 'REVALIDATE')),
   )
   if (missing.length === 0) return undefined
-  return `no server took ${missing.join(' or ')}. The model has no timer for a periodic PING or a new event, and sends no REVALIDATE. If the variant waits for one, this limit may cause the violation: send the packet in the step that needs it`
+  return `no server took ${missing.join(' or ')}. The model causes no new event by itself, and sends no REVALIDATE. If the variant waits for one, this limit may cause the violation: use a timer (\`after\`), or send the packet in the step that needs it`
 }
 
 function formatChange(transition: TransitionCount): string {

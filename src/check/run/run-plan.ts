@@ -16,6 +16,7 @@ import { validateInput, warnOfSlips } from './input-warnings.js'
 import { findMissingReplaces } from './missing-replaces.js'
 import { findHidingRepairs } from './needed-repairs.js'
 import { checkOwnBounds, checkRemainingModels } from './own-bounds.js'
+import { reusingRuns } from './reused-runs.js'
 import { checkLargerBounds } from './search/larger-bounds.js'
 import { checkUpgrade } from './upgrade/check-upgrade.js'
 
@@ -31,13 +32,15 @@ export async function runPlan(plan: CheckPlan, context: CheckContext): Promise<C
 
   await validateInput(plan, context)
 
-  const models = await checkModels(plan, context)
+  const onApache = planOnApache(plan, context.engine.models)
+  const unmixed = onApache ? { ...context, engine: reusingRuns(context.engine) } : context
+  const models = await checkModels(plan, unmixed)
   const first = endStage('models', { models })
 
   endStage('replaces', { replaces: await findMissingReplaces(models, plan, context) })
 
-  const second = isOpen(first) ? planOnApache(plan, context.engine.models) : undefined
-  const alone = endStage('apache', { apache: second && (await repeatOnApache(second, first, context)) })
+  const second = isOpen(first) ? onApache : undefined
+  const alone = endStage('apache', { apache: second && (await repeatOnApache(second, first, unmixed)) })
 
   const report = endStage('upgrade', {
     upgrade: plan.upgrade && isOpen(alone) ? await checkUpgrade(plan, context) : undefined,

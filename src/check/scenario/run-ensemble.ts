@@ -5,6 +5,7 @@ import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { World } from '../../../spec/ensemble/ensemble-world.js'
 import { formatMembers, formatTxns } from '../../../spec/ensemble/format-ensemble.js'
 import { showServer } from '../../../spec/ensemble/show-ensemble.js'
+import { isTimer } from '../../../spec/ensemble/timers.js'
 import { serverName } from '../../../spec/quorum/server-name.js'
 import { changingNetwork } from '../../../spec/reconfiguration/changing-network.js'
 import { restorationMachine } from '../../../spec/restoration/restoration-machine.js'
@@ -223,10 +224,11 @@ const brokenMark = '  broken: '
 
 const changeLine = ({ what, news }: Change): string => `  ${what.replace(/^(server|observer) /, '')}: ${news}`
 
-/** The steps that servers take by themselves. A snapshot contains no later writes. */
+/** The steps that servers take by themselves, without waiting for a timer. A snapshot contains no later writes. */
 export function isOwn(action: EnsembleAction): boolean {
   if (action.kind !== 'local') return action.kind === 'deliver'
-  return action.event.type !== 'SYNCHRONIZED' || action.event.fuzzy.length === 0
+  const { event } = action
+  return event.type === 'SYNCHRONIZED' ? event.fuzzy.length === 0 : !isTimer(event)
 }
 
 /** Whether a step concerns only these processes; null stands for all. */

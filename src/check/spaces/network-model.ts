@@ -11,6 +11,7 @@ import { channelName, formatPart } from '../model/changes.js'
 import type { ShownPart, ShownState } from '../model/shown.js'
 import type { Network, NetworkAction, NetworkState, Step, WorldStep } from '../model/network.js'
 import { NetworkStepper } from './network-stepper.js'
+import { isHeldBack } from './timer-limit.js'
 
 interface Outcome<Local, Message, World> {
   readonly state: NetworkState<Local, Message, World>
@@ -57,11 +58,18 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     const before = state.locals[process]
     if (event === null || before === undefined) return null
     const step = network.step(process, before, event)
-    if (step === null) return null
+    if (step === null || (network.isTimer?.(event) && mustWait(state, process, step))) return null
     const stepper = new NetworkStepper(network, state)
     if (action.kind === 'deliver') stepper.arrive(action.from, action.to, action.lane)
     stepper.step(process, step)
     return { state: stepper.state(), description: tellStep(process, before, event, step, stepper.messages) }
+  }
+
+  function mustWait({ channels }: State, process: number, { sends }: Step<Local, Message, Note>): boolean {
+    const sent = sends.map(({ to, message }) => ({ to, message: canonical(message) }))
+    return isHeldBack(process, sent, network.processes.length, (from, to) =>
+      channels[0]![from]![to]!.map((message) => canonical(message)),
+    )
   }
 
   function performLoss(

@@ -11,12 +11,13 @@ import type { AnyModel, Components, SuccessorCallback, Space } from '../model/sp
 import { type Hashes, mixLow } from '../values/fingerprint.js'
 import { Column } from '../values/int-tables.js'
 import { empty } from './channels.js'
-import { actionOf, codeOf, decodeRow, endsOfChannels, type StepClass } from './network-decode.js'
+import { actionOf, codeOf, decodeRow, endsOfChannels, slotOf, type StepClass } from './network-decode.js'
 import { networkModel } from './network-model.js'
 import { NetworkRow } from './network-row.js'
 import { refusal } from './network-tables.js'
 import type { AnyNetwork, NetworkValues } from './network-values.js'
 import { NetworkVerdicts } from './network-verdicts.js'
+import { isHeldBack } from './timer-limit.js'
 import { doneFlag, endFlag, enduresFlag, excuseIn, goalFlag, type NumberedWorldStep } from './world-steps.js'
 import type { NetworkSymmetry } from './network-symmetry.js'
 
@@ -195,7 +196,10 @@ export class NetworkSpace extends NetworkRow {
   }
 
   protected ownStep(process: number, at: number, emit: SuccessorCallback): void {
-    const { words } = this.tables.ownSteps
+    const { ownSteps, timerSends } = this.tables
+    const { words } = ownSteps
+    const sends = timerSends.size === 0 ? undefined : timerSends.get(words[at + 1]!)
+    if (sends !== undefined && isHeldBack(process, sends, this.n, this.readChannel)) return
     this.stepClass = 1
     this.stepNumber = words[at]! * this.n + process
     this.kind = words[at + 2]!
@@ -203,6 +207,9 @@ export class NetworkSpace extends NetworkRow {
     this.take(process, words[at + 1]!)
     this.send(emit)
   }
+
+  private readonly readChannel = (from: number, to: number): readonly number[] =>
+    this.tables.channels.tokens(this.current[slotOf(this.n, 0, from, to)]!)
 
   /** Emits the delivery of a channel's first message. Tables are keyed by `state id * n + process`. */
   private delivery(slot: number, emit: SuccessorCallback): void {

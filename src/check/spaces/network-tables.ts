@@ -31,6 +31,8 @@ export class NetworkTables extends NetworkValues {
   readonly effects = new Pool()
   /** The index of a key's events in `ownSteps`: count, then (event, step, kind) each. */
   readonly ownSteps = new Pool()
+  /** For each step of a timer: its packets, as tokens. */
+  readonly timerSends = new Map<number, readonly { readonly to: number; readonly message: number }[]>()
   readonly world: CachedWorldSteps
 
   /** The memo tables of the methods below. Each returns -1 for an entry that isn't computed yet. */
@@ -242,6 +244,11 @@ export class NetworkTables extends NetworkValues {
     const { outcome: step, taken } = network.coverage?.keep(make) ?? { outcome: make(), taken: [] }
     const number = step === null ? refusal : this.keepStep(key % this.n, step)
     if (step !== null) this.transitions[number] = taken
+    if (step !== null && network.isTimer?.(this.events.value(event)))
+      this.timerSends.set(
+        number,
+        step.sends.map(({ to, message }) => ({ to, message: this.messages.intern(message) + 1 })),
+      )
     if (this.explain(before)) this.differing.steps.add(number)
     this.steps.add(key, event, number)
     return number

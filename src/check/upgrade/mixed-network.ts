@@ -2,10 +2,12 @@
  * A model of servers during a rolling upgrade. It builds the model for both versions, and passes each server's steps to one of
  * them. The version is a field of the server's state, so symmetry and replay need not know of it.
  */
+import { pingsDue } from '../../../spec/ensemble/timers.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { inParts, type Steps } from '../model/in-parts.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
+import { changesPing } from '../coverage/changes-ping.js'
 import { withAcceptedWrites } from './accepted-writes.js'
 import { withDroppedFields } from './dropped-fields.js'
 import { mixedGoal, mixedInvariants, rulesOfOneOrder } from './mixed-checks.js'
@@ -21,6 +23,7 @@ import { fixesLeader, parseRollout, withoutTree } from './rollout.js'
 import { withUnknownPackets } from './unknown-packets.js'
 import {
   install,
+  serverIn,
   type ServerNetwork,
   type ServerView,
   type Versioned,
@@ -58,7 +61,7 @@ export function mixedNetwork(
   const hasOwnQuorums = (variant?.quorums ?? variant?.from?.quorums) !== undefined
   const mixed: ServerNetwork = {
     ...versions.changed,
-    ...serversOf(versions),
+    ...serversOf(versions, changesPing(variant) || changesPing(variant?.from)),
     ...mixedGoal(versions),
     invariants: mixedInvariants(versions, rulesOfOneOrder(variant)),
     worldSteps: inParts([
@@ -77,14 +80,20 @@ export function mixedNetwork(
   return withAcceptedWrites(mixed) as unknown as AnyNetwork
 }
 
+/** @param sendsPings a real leader pings whatever its version, so both do if one of them needs it */
 function serversOf(
   versions: Versions,
+  sendsPings: boolean,
 ): Pick<ServerNetwork, 'initial' | 'events' | 'isBusy' | 'step' | 'view' | 'tell' | 'show'> {
   const of = (local: Versioned) => versionOf(versions, local)
   return {
     initial: () => versions.old.initial(),
-    events: (process, local) =>
-      local.isNew === undefined ? [] : of(local).events(process, withoutVersion(local)),
+    events(process, local) {
+      if (local.isNew === undefined) return []
+      const own = of(local).events(process, withoutVersion(local))
+      const server = sendsPings ? serverIn(local) : undefined
+      return server ? [...own.filter(({ type }) => type !== 'PING_DUE'), ...pingsDue(server)] : own
+    },
     isBusy: (process, local, lane) => of(local).isBusy?.(process, local, lane) ?? false,
     step(process, local, event) {
       if (event.type !== 'INSTALL') {

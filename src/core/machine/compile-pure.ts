@@ -56,6 +56,8 @@ export interface PureMachine<Context, Event extends { readonly type: string }> {
   /** Whether some transition takes the event, other than a `'*'` that does nothing. Runs guards, no actions. */
   can(value: string, context: Context, event: Event): boolean
   isFinal(value: string): boolean
+  /** The types of the events on which a leaf state, or a state around it, has transitions. */
+  eventsIn(value: string): readonly string[]
 }
 
 interface Row extends PureTransition {
@@ -189,6 +191,7 @@ export function compilePure<Machine extends AnyStateMachine>(
       )
     },
     isFinal: (value) => leafAt(value).isFinal,
+    eventsIn: (value) => [...leafAt(value).on.keys()],
   }
 }
 

@@ -5,6 +5,7 @@
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
+import { isTimer } from '../../../../spec/ensemble/timers.js'
 import type { AnyModel, SuccessorCallback } from '../../model/space.js'
 import { empty, mark } from '../../spaces/channels.js'
 import { slotOf } from '../../spaces/network-decode.js'
@@ -94,14 +95,14 @@ export class ProcedureNetworkSpace extends NetworkSpace {
 }
 
 // Only the steps that a slow server can delay are interleaved. These are a follower that takes a proposal or finds its
-// leader gone, a leader that writes to its log, and every step of the world. All else, such as a whole synchronization, is prompt.
+// leader gone, a leader that writes to its log, a timer, and every step of the world. All else, such as a whole synchronization, is prompt.
 
 type State = NetworkState<Server, Packet, unknown>
 type Action = NetworkAction<Event>
 
 /** Whether a server takes an event by itself at once. */
-const isPromptEvent = (server: Server, { type }: Event): boolean =>
-  type !== 'LOG' || server.life !== 'leading'
+const isPromptEvent = (server: Server, event: Event): boolean =>
+  !isTimer(event) && (event.type !== 'LOG' || server.life !== 'leading')
 
 /** Whether a server takes a packet at once; null is the end of a connection. */
 function isPromptPacket(server: Server, packet: Packet | null): boolean {

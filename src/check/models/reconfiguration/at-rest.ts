@@ -1,9 +1,11 @@
 /** Computes a quiescent ensemble ("at rest") as the initial state of several models: elects a leader, and delivers all messages. */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
+import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
+import { isTimer } from '../../../../spec/ensemble/timers.js'
 import type { OwnView } from '../../../../spec/reconfiguration/own-elections.js'
 import { type InParts, inParts } from '../../model/in-parts.js'
 import type { StepDescription } from '../../model/model.js'
@@ -65,14 +67,18 @@ function synchronize(
   }
 
   function untilRest(): void {
+    let fired = 0
     for (let steps = 0; steps < maxSteps; steps++) {
-      const own = locals.findIndex((local, process) => network.events(process, local).length > 0)
-      if (own !== -1) take(own, network.events(own, locals[own]!)[0]!)
-      else {
-        const next = waiting.shift()
-        if (next === undefined) return
-        take(next.to, network.arrival(next.from, 0, next.packet))
-      }
+      const due = locals.flatMap((local, process) =>
+        network.events(process, local).map((event) => ({ process, event })),
+      )
+      const own = due.find(({ event }) => !isTimer(event))
+      const next = own === undefined ? waiting.shift() : undefined
+      if (own !== undefined) take(own.process, own.event)
+      else if (next !== undefined) take(next.to, network.arrival(next.from, 0, next.packet))
+      else if (due.length === 0 || locals.every((local) => isServing(local) || !('state' in local))) return
+      // Timers never end, so they take turns, and only while a synchronization waits for one.
+      else take(due[fired % due.length]!.process, due[fired++ % due.length]!.event)
     }
     throw new Error(`it has not ended after ${maxSteps} steps`)
   }
