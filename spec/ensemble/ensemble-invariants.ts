@@ -75,6 +75,7 @@ export const ofWorld: readonly Invariant<[World]>[] = [
   noted('BROADCAST-39', "a leader's zxids continue from its epoch"),
   noted('BROADCAST-79', 'epochs do not go back'),
   noted('BROADCAST-41', 'a learner can execute the TRUNC that it is sent'),
+  noted('BROADCAST-59', 'a learner responds to the PING of its leader'),
   {
     rule: 'BROADCAST-78',
     name: 'a zxid names one transaction',

@@ -41,7 +41,7 @@ import { serverName } from '../quorum/server-name.js'
 import { showServer, showWorld } from './show-ensemble.js'
 import { proposalsOf, servedNotes, shownNotes } from './shown-notes.js'
 import { tellEvent } from './tell-event.js'
-import { isTimer, ping, pingsDue } from './timers.js'
+import { ignoresPing, isTimer, ping, pingsDue } from './timers.js'
 import { worldSteps } from './world-steps.js'
 import { isAfterEvent } from '../notation/after-events.js'
 import { subsets } from '../notation/subsets.js'
@@ -157,6 +157,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
         ...early.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-39', found })),
         ...beyond.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-51', found })),
         ...(taken.server.peer.hasExited ? [exitAtTrunc] : []),
+        ...(ignoresPing(server, event, taken) ? [ignoredPing] : []),
       ]
       return {
         local: taken.server,
@@ -247,6 +248,12 @@ const exitAtTrunc: Seen = {
   type: 'broken',
   rule: 'BROADCAST-41',
   found: 'a learner exits at TRUNC, because it has no log to cut',
+}
+
+const ignoredPing: Seen = {
+  type: 'broken',
+  rule: 'BROADCAST-59',
+  found: "a learner doesn't respond to a PING, so its leader would drop it, and expire its clients' sessions",
 }
 
 /** The proposals of a step that have zxids of an earlier epoch. */

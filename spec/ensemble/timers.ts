@@ -7,7 +7,7 @@ import { noEffects } from '../broadcast/effects.js'
 import { type AfterEvent, isAfterEvent } from '../notation/after-events.js'
 import { endedOf } from './connections.js'
 import type { ServerStep } from './ensemble-server.js'
-import type { PingDue, Server } from './server-state.js'
+import type { Event, PingDue, Server } from './server-state.js'
 
 export const isTimer = (event: { readonly type: string }): event is PingDue | AfterEvent =>
   event.type === 'PING_DUE' || isAfterEvent(event)
@@ -25,3 +25,11 @@ export const ping = (server: Server, { to }: PingDue): ServerStep => ({
   rules: ['BROADCAST-59'],
   did: 'leader: ping',
 })
+
+/** BROADCAST-59b: whether a learner keeps its connection without responding to a PING. The timeouts that follow are not modelled. */
+export const ignoresPing = (before: Server, { type }: Event, { server, sends }: ServerStep): boolean =>
+  type === 'PING' &&
+  before.life === 'following' &&
+  server.life === 'following' &&
+  !endedOf(server).includes(server.peer.leader) &&
+  !sends.some(({ packet }) => packet.type === 'PING')

@@ -221,7 +221,7 @@ const commutes = because(
 )
 const notSent = because(
   'equivalent',
-  'PING, SYNC and REVALIDATE change no state (BROADCAST-59), and these models need no response to them; spec/broadcast tests them',
+  'PING, SYNC and REVALIDATE change no state (BROADCAST-59), and the models for mutants never send them in this state; spec/broadcast tests them',
 )
 const nothingToDo = because('equivalent', 'the actions change nothing if the guard fails')
 
@@ -487,7 +487,6 @@ export const survivors: readonly Survivor[] = [
   ...asserts('follower/broadcast.COMMIT/drop-guard', 'follower/broadcast.INFORM/drop-guard'),
   ...mayBeSaved('follower/broadcast.SNAPSHOT/drop-action-writeSnapshot'),
   ...notSent(
-    'follower/broadcast.PING/drop-action-answerPing',
     'follower/broadcast.SYNC/remove',
     'follower/broadcast.REVALIDATE/remove',
   ),

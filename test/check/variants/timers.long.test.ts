@@ -68,9 +68,12 @@ test.serial('an unsafe reaction to PING is violated, and its steps replay', asyn
   t.is(await replayWith(engine, [join(out, saved)], kept()), 1)
 })
 
-test.serial('a leader goes on pinging a follower that never responds', async (t) => {
+test.serial('a follower must respond to PING, unless the variant replaces that rule', async (t) => {
   const silent = acksOnPing.replace('answerPing(unsent', '(unsent')
-  t.like(await check(t, variantOf(t, silent), '--model', 'ensemble', '--transactions', '2'), { code: 0 })
+  const flags = ['--model', 'ensemble', '--transactions', '2']
+  t.regex((await check(t, variantOf(t, silent), ...flags)).text, /verdict on change: violated, BROADCAST-59/)
+  const replacing = variantOf(t, `${silent} }, replaces: ['BROADCAST-59'], ...{`)
+  t.like(await check(t, replacing, ...flags), { code: 0 })
 })
 
 test.serial('delayed ACKs are violated if the timer acknowledges what is not logged', async (t) => {

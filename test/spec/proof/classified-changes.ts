@@ -21,6 +21,7 @@ export type Outcome = typeof leaves | typeof within | (typeof reasons)[keyof typ
 
 /** The rules of which the proof says nothing. A change that violates another rule must leave it, or be named below. */
 export const uncoveredRules: Readonly<Record<string, Outcome>> = {
+  'BROADCAST-59': reasons.liveness,
   'BROADCAST-80': reasons.liveness,
   'BROADCAST-85': reasons.liveness,
   'SERVICE-12': reasons.liveness,

@@ -35,14 +35,6 @@ export const safeFollowers: readonly Case[] = [
     verdict: 'not exercised',
   },
   {
-    change: 'pings are not answered',
-    why: 'the model has none',
-    model: 'ensemble',
-    bounds: two,
-    machines: { follower: provide({ actions: { answerPing: follows.does((context) => context) } }) },
-    verdict: 'not exercised',
-  },
-  {
     change: 'a server that loses its role ends its process',
     why: 'it starts again with its disk, as after a crash',
     model: 'ensemble',

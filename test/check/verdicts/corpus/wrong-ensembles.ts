@@ -29,6 +29,15 @@ export const wrongEnsembles: readonly Case[] = [
     rule: 'BROADCAST-77',
   },
   {
+    change: 'pings are not answered',
+    why: 'a real leader would drop the follower',
+    model: 'ensemble',
+    bounds: two,
+    machines: { follower: provide({ actions: { answerPing: follows.does((context) => context) } }) },
+    verdict: 'violated',
+    rule: 'BROADCAST-59',
+  },
+  {
     change: 'a follower acknowledges a proposal when it comes',
     why: 'the acknowledgement says that it is on disk, and it is in memory',
     model: 'ensemble',
