@@ -55,6 +55,7 @@ figure{margin:1rem 0;overflow-x:auto}figure img{background:#fff;border-radius:6p
 .grid td:last-child{width:100%;line-height:.8rem;padding-top:.45rem}.grid th{white-space:nowrap}
 .grid i{display:inline-block;box-sizing:border-box;width:.65rem;height:.65rem;margin-right:2px;border:1px solid var(--line)}
 i.passed{background:var(--good);border-radius:50%}i.failed{background:var(--bad)}.grid i.notReached{border:2px solid var(--warn)}
+@media(max-width:560px){.scores table{font-size:.7rem}.scores table :is(td,th){padding-right:.3rem;white-space:normal}.grid tr>:last-child{display:none}}
 `.trim()
 
 /** A longer transcript is folded, except for its end. */
