@@ -486,10 +486,7 @@ export const survivors: readonly Survivor[] = [
   )('follower/broadcast.LOG/drop-guard'),
   ...asserts('follower/broadcast.COMMIT/drop-guard', 'follower/broadcast.INFORM/drop-guard'),
   ...mayBeSaved('follower/broadcast.SNAPSHOT/drop-action-writeSnapshot'),
-  ...notSent(
-    'follower/broadcast.SYNC/remove',
-    'follower/broadcast.REVALIDATE/remove',
-  ),
+  ...notSent('follower/broadcast.SYNC/remove', 'follower/broadcast.REVALIDATE/remove'),
   ...failsLess(
     'follower/broadcast.DISK_ERROR/negate-guard',
     'follower/broadcast.DISK_ERROR/drop-guard',

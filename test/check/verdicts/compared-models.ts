@@ -8,6 +8,7 @@ import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
+import { changesPing } from '../../../src/check/coverage/changes-ping.js'
 import type { Space } from '../../../src/check/model/space.js'
 import { networkWithChecks } from '../../../src/check/models/variant-checks.js'
 import {
@@ -53,6 +54,7 @@ function networkOf(
     server: byXstate(varied(serverMachine, variant)),
     follower: byXstate(varied(followerMachine, variant)),
     leader: byXstate(varied(leaderMachine, variant)),
+    sendsPings: changesPing(variant),
   }
   const stepElection = stepOf(varied(electionMachine, variant))
   const validated = (network: object, of: Parameters<typeof networkWithChecks>[2]) =>

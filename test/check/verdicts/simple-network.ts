@@ -2,6 +2,7 @@
  * Networks and models for the simple explorer. Channels are lists, with a second implementation of what
  * `src/check/model/network.ts` describes.
  */
+import { canonical } from '../../../src/check/values/canonical.js'
 import type { Invariant } from '../../../src/check/model/model.js'
 import type { Network, NetworkState, WorldStep } from '../../../src/check/model/network.js'
 import type { AnyModel } from '../../../src/check/model/space.js'
@@ -87,6 +88,17 @@ export function simpleNetwork(network: AnyNetwork): SimpleModel {
     for (const sent of step.sends) if (!isLast(sent)) send(whole, process, sent.to, sent.lane, sent.message)
     for (const note of step.notes) whole.world = network.recordNote(whole.world, process, note)
     return true
+  }
+
+  /** A timer sends nothing while its packet is under way between the two, or while any connection has a packet twice. */
+  function mustWait(whole: Whole, process: number, event: unknown): boolean {
+    if (network.isTimer?.(event) !== true) return false
+    const between = (from: number, to: number) => waiting(whole, 0, from, to).map((each) => canonical(each))
+    const hasTwice = all.some((a) => all.some((b) => new Set(between(a, b)).size < between(a, b).length))
+    return (network.step(process, whole.locals[process], event)?.sends ?? []).some(
+      ({ to, message }) =>
+        hasTwice || [...between(process, to), ...between(to, process)].includes(canonical(message)),
+    )
   }
 
   /** Two lose what is between them; those that were connected will find it out. */
@@ -181,7 +193,7 @@ export function simpleNetwork(network: AnyNetwork): SimpleModel {
       const before = state as Whole
       for (const process of all)
         for (const event of network.events(process, before.locals[process]))
-          yield* after(before, (whole) => take(whole, process, event))
+          if (!mustWait(before, process, event)) yield* after(before, (whole) => take(whole, process, event))
       for (const each of arrivals(before)) yield* after(before, (whole) => arrive(whole, each))
       for (const each of channels(before)) yield* after(before, (whole) => loseLast(whole, each), true)
       const views = viewsOf(before)

@@ -11,6 +11,7 @@ import { type EnsembleSetup, ensembleNetwork } from '../../../../../spec/ensembl
 import type { Event, Machines, Server, Stepper } from '../../../../../spec/ensemble/ensemble-server.js'
 import { serverMachine } from '../../../../../spec/ensemble/server-machine.js'
 import { addedFields } from '../../../../../spec/notation/added-fields.js'
+import { isAfterEvent } from '../../../../../spec/notation/after-events.js'
 import { chain, type Variant, varied } from '../../../../../spec/variants/variant.js'
 import { transitionsApart, transitionsOf } from '../../../../check/coverage/transitions-of.js'
 import { InputError } from '../../../../check/model/input-error.js'
@@ -22,16 +23,18 @@ import {
 import type { ServerModel } from '../mistaken-servers.js'
 import { type Omission, entireChange } from './differences.js'
 
+type MachineId = Exclude<keyof Machines, 'sendsPings'>
+
 /** The transitions of one state on one event, if the variant changes any of them. */
 interface ChangedTransition {
   /** For example `leader broadcast: ACK (BROADCAST-54)`. */
   readonly name: string
-  readonly machine: keyof Machines
+  readonly machine: MachineId
   readonly source: string
   readonly event: string
 }
 
-const machines: Readonly<Record<keyof Machines, AnyStateMachine>> = {
+const machines: Readonly<Record<MachineId, AnyStateMachine>> = {
   server: serverMachine,
   follower: followerMachine,
   leader: leaderMachine,
@@ -105,7 +108,7 @@ function listChanges(variant: Variant): readonly ChangedTransition[] {
       const { source, event } = alike[0]!
       const rules = [...new Set(alike.flatMap((each) => each.rules))].join(', ')
       const name = `${machine}${source && ` ${source}`}: ${event || 'always'}${rules && ` (${rules})`}`
-      return { name, machine: machine as keyof Machines, source, event }
+      return { name, machine: machine as MachineId, source, event }
     })
   })
 }
@@ -121,7 +124,7 @@ function findRefusal(variant: Variant, changes: readonly ChangedTransition[]): s
   if (ids.length === 0) return `changes no machine: ${tested}`
   const known = Object.values(machines).flatMap((machine) => transitionsOf(machine).map(({ event }) => event))
   for (const { machine, event } of changes) {
-    if (event === 'PING' || event.startsWith('xstate.after'))
+    if (event === 'PING' || isAfterEvent({ type: event }))
       return `changes the ${machine} on ${event === 'PING' ? event : 'a timer'}: a schedule can't control when a real server's timers fire`
     if (![...known, '', '*'].includes(event))
       return `adds the packet or event ${event}: the suite has no wire format for it`
@@ -142,7 +145,7 @@ function findUnsendable(packet: Packet): string | undefined {
 const isAt = ({ source, event }: ChangedTransition, state: string, type: string): boolean =>
   ['', '*', type].includes(event) && (source === '' || `${state}.`.startsWith(`${source}.`))
 
-function stateIn(machine: keyof Machines, server: Server): string | undefined {
+function stateIn(machine: MachineId, server: Server): string | undefined {
   if (machine === 'server') return server.life
   return server.life === (machine === 'leader' ? 'leading' : 'following') ? server.state : undefined
 }
