@@ -24,10 +24,21 @@ async function treeOf(ensemble: MixedEnsemble, sid: number): Promise<Tree> {
   return tree
 }
 
-async function demandEverywhere(t: ExecutionContext, ensemble: MixedEnsemble, expected: Tree): Promise<void> {
+async function demandEverywhere(
+  t: ExecutionContext,
+  ensemble: MixedEnsemble,
+  expected: Tree,
+  when: string,
+): Promise<void> {
   for (const sid of ensemble.sids) {
-    t.deepEqual(await treeOf(ensemble, sid), expected, `server ${sid}`)
-    t.regex(await ask(ensemble.clientPort(sid), 'mntr'), /^zk_digest_mismatches_count\t0$/m, `server ${sid}`)
+    const describe = (what: string) =>
+      `${when}, the ${what} of server ${sid}, whose log ends with:\n${ensemble.output(sid)}`
+    t.deepEqual(await treeOf(ensemble, sid), expected, describe('tree'))
+    t.regex(
+      await ask(ensemble.clientPort(sid), 'mntr'),
+      /^zk_digest_mismatches_count\t0$/m,
+      describe('digest'),
+    )
   }
 }
 
@@ -67,15 +78,15 @@ for (const from of apacheReleases)
           ensemble.replace(sid, to)
           ensemble.start(sid)
           await ensemble.untilServing(...ensemble.sids)
-          await demandEverywhere(t, ensemble, tree)
+          await demandEverywhere(t, ensemble, tree, `after the upgrade of server ${sid}`)
           tree = await write(t, ensemble, sid, `through-${sid}`)
-          await demandEverywhere(t, ensemble, tree)
+          await demandEverywhere(t, ensemble, tree, `after writes through server ${sid}`)
         }
 
         await ensemble.kill(...ensemble.sids)
         ensemble.startAll()
         await ensemble.untilServing(...ensemble.sids)
-        await demandEverywhere(t, ensemble, tree)
+        await demandEverywhere(t, ensemble, tree, 'after a restart of all')
         for (const sid of ensemble.sids)
           t.true((await ask(ensemble.clientPort(sid), 'srvr')).includes(to), `server ${sid} runs ${to}`)
         const { sessionId, passwd } = holder
