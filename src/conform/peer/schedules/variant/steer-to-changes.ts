@@ -52,7 +52,7 @@ export class ChangeSteering {
   async next(): Promise<Schedule> {
     const walks: { readonly walk: ScheduledEnsemble; readonly reached: ReadonlySet<Situation> }[] = []
     for (; walks.length < candidates; await setImmediate()) {
-      const walk = extendWalk(this.chooseStart(), this.random, this.random.pick(biases))
+      const walk = beforeGivingUp(extendWalk(this.chooseStart(), this.random, this.random.pick(biases)))
       walks.push({ walk, reached: this.learn(walk) })
     }
     const wanted = new Set(this.situationsOf(this.goals[0]?.change))
@@ -67,7 +67,7 @@ export class ChangeSteering {
     // A wrong state often shows only when the packets in transit have arrived, or to a client.
     const { initial, taken, turns } = extendWalk(walk, this.random, () => 0)
     const last = turns.at(-1)?.after
-    // A leader that loses its followers would need short time limits, which a long schedule exceeds.
+    // A leader that loses its followers would have to give up.
     const ending =
       last?.life !== 'following'
         ? 'crash'
@@ -126,6 +126,12 @@ export class ChangeSteering {
     for (const each of reached) each.walks++
     return reached
   }
+}
+
+/** A server that has to give up needs short time limits, and a schedule with a backlog would exceed them. */
+function beforeGivingUp(walk: ScheduledEnsemble): ScheduledEnsemble {
+  const turn = walk.turns.find(({ event }) => event.type === 'GIVE_UP')
+  return turn === undefined ? walk : walk.upTo(turn.choices - 1)
 }
 
 const capped = (...lengths: readonly number[]): string =>
