@@ -12,13 +12,19 @@ const containerOwner = -(1n << 63n)
 /** Selects the low 56 bits of a session id, which is everything except the byte that holds the server's sid. */
 const counterMask = (1n << 56n) - 1n
 /**
- * How many milliseconds' worth of ids `continueAfter` skips. Each millisecond has 65,536 ids, so this skips more ids than a
+ * How many milliseconds' worth of ids `continueAfter` skips at least. Each millisecond has 65,536 ids, so this skips more ids than a
  * server uses between two starts.
  */
-const skipMs = 1000n
+const minSkipMs = 1000n
+/**
+ * It skips up to this many more (4.7 hours), depending on the time of the start. The skip is not stored, so with a fixed
+ * distance, the next start would find the same session, and repeat the ids of this one.
+ */
+const skipSpreadMs = 1n << 24n
 
 export class SessionIds {
   private readonly sid: bigint
+  private readonly skipMs: bigint
   private next: SessionId
 
   /**
@@ -27,7 +33,9 @@ export class SessionIds {
    */
   constructor(sid: number, now: number) {
     this.sid = BigInt(sid)
-    this.next = this.firstAt(BigInt(Math.floor(now)))
+    const start = BigInt(Math.floor(now))
+    this.skipMs = minSkipMs + (start % skipSpreadMs)
+    this.next = this.firstAt(start)
   }
 
   generate(): SessionId {
@@ -54,7 +62,7 @@ export class SessionIds {
    */
   continueAfter(id: SessionId): void {
     if (!this.isOwn(id) || (id & counterMask) < (this.next & counterMask)) return
-    this.next = this.firstAt(((id & counterMask) >> 16n) + skipMs)
+    this.next = this.firstAt(((id & counterMask) >> 16n) + this.skipMs)
   }
 
   /**

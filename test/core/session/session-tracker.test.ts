@@ -39,8 +39,8 @@ test('SESSION-11, SESSION-12: an existing session’s id is not generated again,
     const after = new SessionTracker(tick, again)
     const foreign = new SessionIds(3, 9000).generate()
     for (const id of [given[1]!, given[0]!, foreign]) after.add(id, 1000, 0)
-    // Ids of ended sessions are unknown, so a second of ids is skipped.
-    t.is(after.create(1000, 0), new SessionIds(sid, 6000).generate())
+    // Ids of ended sessions are unknown, so a second of ids is skipped, and more by the time of this start.
+    t.is(after.create(1000, 0), new SessionIds(sid, 5000 + 1000 + 5000).generate())
   }
 })
 
