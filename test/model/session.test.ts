@@ -1,17 +1,20 @@
 /**
- * The model test of sessions. Three real members and the spec's session machines get the same commands: aimed blocks, paths
+ * The model test of sessions. Four real members and the spec's session machines get the same commands: aimed blocks, paths
  * through the machines, and random programs. After each step the leader's transactions, the clients' outputs and each server's
  * sessions and znodes must be equal. A standalone server is compared with the spec's service.
  */
 import test from 'ava'
 import * as fc from 'fast-check'
+import { sessionServerMachine } from '../../spec/session/ensemble/session-server-machine.js'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
 import { connectionMachine } from '../../src/server/connection/connection-machine.js'
 import { runs } from '../support/runs.js'
 import { connectionProbes } from './server/client-probes.js'
+import { sids } from './session/commands.js'
 import { compare, Comparison } from './session/comparison.js'
+import { compareIds, idPrograms } from './session/ids.js'
 import { localSessionPaths, sessionPaths } from './session/paths.js'
 import {
   interruptedHandshake,
@@ -20,11 +23,31 @@ import {
   programs,
   regressions,
 } from './session/programs.js'
+import { compareSilence } from './session/silence.js'
 import { standalonePrograms } from './session/standalone.js'
+import { compareTracker, trackerPrograms } from './session/tracker.js'
 import { assertPrograms } from './support/assert-programs.js'
 import { assertTaken } from './support/assert-taken.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
+
+test.serial(
+  'SESSION-12, SESSION-13: ids are numbered by the rule, and continue after those that the server finds',
+  async (t) => {
+    await t.notThrowsAsync(assertPrograms(idPrograms, compareIds, { numRuns: runs(1000) }))
+  },
+)
+
+test.serial(
+  'SESSION-30, SESSION-51, SESSION-56: the tracker has the spec’s deadlines and owners, to the millisecond',
+  async (t) => {
+    const reached = new Set<string>()
+    await assertPrograms(trackerPrograms, (commands) => compareTracker(commands, reached), {
+      numRuns: runs(750),
+    })
+    t.deepEqual([...reached].sort(), ['expired', 'expired late', 'kept'])
+  },
+)
 
 test.serial(
   'blocks and paths take every transition of the spec’s machines and of the server’s',
@@ -33,8 +56,12 @@ test.serial(
     const paths = [...plainPrograms, interruptedHandshake, ...localSessionPaths(), ...sessionPaths()]
     await coverage.during(async () => {
       for (const program of paths) await compare(program, coverage)
+      for (const sid of sids) await compareSilence(sid, coverage)
     })
-    t.deepEqual(coverage.missedOutcomes(sessionMachine, localSessionMachine, sessionLifeMachine), [])
+    t.deepEqual(
+      coverage.missedOutcomes(sessionMachine, localSessionMachine, sessionServerMachine, sessionLifeMachine),
+      [],
+    )
     t.deepEqual(
       coverage.missedOutcomes(connectionMachine).filter((each) => /CONNECT|SESSION-/.test(each)),
       // A session can't end before its creation is committed, so only a server that stops takes the first one. The second

@@ -13,6 +13,7 @@ import { creatorOf } from './tracked-session.js'
 export type Output =
   | Omit<ConnectResponse, 'protocolVersion'>
   | { readonly xid: number; readonly err: number }
+  | 'imok'
   | 'closed'
 
 export interface MemberConnection {
@@ -22,8 +23,10 @@ export interface MemberConnection {
   /** Its handshake has no `readOnly` byte. */
   readonly isOld: boolean
   session: SessionId
-  /** `waiting` for the handshake's answer; `leaving` after `closeSession` (SESSION-63). */
-  state: 'waiting' | 'open' | 'leaving' | 'closed'
+  /** `waiting` for the handshake's answer; `leaving` after `closeSession` (SESSION-63); `finishing` after bad input. */
+  state: 'waiting' | 'open' | 'leaving' | 'finishing' | 'closed'
+  /** WIRE-92b: for how many ticks it has been waiting for a response without progress. */
+  idleTicks: number
   readonly outputs: Output[]
 }
 
@@ -62,8 +65,8 @@ export class EnsembleMember {
   private readonly queues = new Map<SessionId, UnansweredRequest[]>()
   /** The last session id that this server has issued since its start. */
   private lastIdSinceStart: SessionId | undefined
-  /** The last session id that it has issued, across restarts. */
-  private lastIdEver = 0n
+  /** The session ids that it has issued, across restarts. */
+  private readonly issued: SessionId[] = []
   private hasLostDisk = false
 
   constructor(
@@ -81,13 +84,14 @@ export class EnsembleMember {
     if (creatorOf(id) !== this.sid) throw new RangeError(`${which} names another server`)
     if (this.lastIdSinceStart !== undefined && id !== this.lastIdSinceStart + 1n)
       throw new RangeError(`${which} isn't the next one`)
-    // If the clock was set back, only the disk tells a server which ids it has used. A server that has lost its disk skips
-    // the ids of the live sessions, but doesn't record that it did. So after a lost disk, the model only requires new ids to
+    if (this.issued.includes(id)) throw new RangeError(`${which} was used before (SESSION-11)`)
+    // If the clock was set back, only the disk tells a server which ids it has used. So after a lost disk, a new id need only
     // exceed those of the live sessions.
-    const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.lastIdEver])]
+    const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : this.issued)]
     if (taken.some((other) => creatorOf(other) === this.sid && other >= id))
       throw new RangeError(`${which} isn't after all earlier ones`)
-    this.lastIdSinceStart = this.lastIdEver = id
+    this.lastIdSinceStart = id
+    this.issued.push(id)
   }
 
   /** A message of the leader arrives, now or when the server catches up. */
@@ -111,6 +115,7 @@ export class EnsembleMember {
   welcome(connection: MemberConnection): void {
     if (connection.state !== 'waiting') return
     connection.state = 'open'
+    connection.idleTicks = 0
     this.respond(connection, connection.session, connection.timeOut, passwordOf(connection.session))
   }
 
@@ -146,6 +151,17 @@ export class EnsembleMember {
     this.answerReads(session)
   }
 
+  /** SERVICE-37, WIRE-16: reads no more from a connection, and closes it once its earlier requests are answered. */
+  finish(connection: MemberConnection): void {
+    if (this.owesResponse(connection)) connection.state = 'finishing'
+    else this.close(connection)
+  }
+
+  owesResponse(connection: MemberConnection): boolean {
+    const queue = this.queues.get(connection.session) ?? []
+    return connection.state === 'waiting' || queue.some((request) => request.connection === connection)
+  }
+
   /** The server stops leading or following, and closes all connections (ANSWERS-14). */
   leave(how: 'keepsRunning' | 'crashes' | 'losesDisk'): void {
     for (const connection of [...this.attached.values()]) this.close(connection)
@@ -164,7 +180,9 @@ export class EnsembleMember {
 
   private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: UnansweredRequest): void {
     if (connection.state !== 'closed') connection.outputs.push({ xid, err })
+    connection.idleTicks = 0
     afterwards?.()
+    if (connection.state === 'finishing') this.finish(connection)
   }
 
   private respond(

@@ -7,8 +7,20 @@ import type { ConnectRequest } from '../../vocabulary/index.js'
 /** `upgraded`: sessions start as local ones, and may become global. */
 export type SessionKind = 'global' | 'local' | 'upgraded'
 
-/** `write` creates a persistent znode, and `own` an ephemeral one. `lock` creates the one ephemeral that all sessions compete for. */
-export type RequestKind = 'read' | 'auth' | 'write' | 'own' | 'ownInMulti' | 'lock' | 'close'
+/**
+ * `write` creates a persistent znode, and `own` an ephemeral one. `lock` creates the one ephemeral that all sessions compete for.
+ * `badAuth` is an `auth` request that proves nothing, and `badFrame` is a frame with a negative length.
+ */
+export type RequestKind =
+  | 'read'
+  | 'auth'
+  | 'badAuth'
+  | 'badFrame'
+  | 'write'
+  | 'own'
+  | 'ownInMulti'
+  | 'lock'
+  | 'close'
 
 export type Fault =
   /** After `hold`, no disk finishes an fsync until `commit`, so transactions get zxids but don't take effect. */
@@ -41,6 +53,8 @@ export type Step =
       readonly server: number
       readonly request: ConnectRequest
     }
+  /** A client connects, and sends the four-letter word `ruok`. */
+  | { readonly type: 'word'; readonly connection: number; readonly server: number }
   | { readonly type: 'disconnect'; readonly connection: number }
   | { readonly type: 'send'; readonly connection: number; readonly requests: readonly Numbered[] }
   | { readonly type: 'tick' }

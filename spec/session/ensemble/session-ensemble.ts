@@ -1,5 +1,5 @@
 /**
- * This class models many sessions on three servers. A test applies the same inputs to it and to a real ensemble, and compares
+ * This class models many sessions on three voters and an observer. A test applies the same inputs to it and to a real ensemble, and compares
  * the transactions and replies. The class adds time and faults to the request handling of `SessionRequests`.
  *
  * It inherits `sessions`, `servers`, `leader`, `log` and `now`. A learner has an `inbox` only while it lags. The fault `hold`
@@ -30,6 +30,9 @@ interface Choices {
   readonly leader: number
 }
 
+/** WIRE-92b lets each implementation choose how long a connection may wait without progress. This is zoospec's limit. */
+const maxIdleTicks = 20
+
 export class SessionEnsemble extends SessionRequests {
   readonly connections = new Map<number, MemberConnection>()
   /** The learners in the order in which they joined. They report their sessions in this order. */
@@ -41,17 +44,13 @@ export class SessionEnsemble extends SessionRequests {
 
   perform(step: Step, { granted, ordered, leader }: Choices): void {
     if (step.type === 'connect') {
-      const connection: MemberConnection = {
-        number: step.connection,
-        server: this.server(step.server),
-        session: 0n,
-        state: 'waiting',
-        timeOut: negotiate(step.request.timeOut, this.settings),
-        isOld: step.request.readOnly === undefined,
-        outputs: [],
-      }
-      this.connections.set(step.connection, connection)
+      const { timeOut, readOnly } = step.request
+      const connection = this.accept(step, negotiate(timeOut, this.settings), readOnly === undefined)
       this.connect(connection, step.request, granted)
+    } else if (step.type === 'word') {
+      const connection = this.accept(step, 0, false)
+      connection.outputs.push('imok') // WIRE-17
+      connection.server.close(connection)
     } else if (step.type === 'disconnect') {
       const connection = this.connections.get(step.connection)!
       connection.server.close(connection)
@@ -69,6 +68,25 @@ export class SessionEnsemble extends SessionRequests {
   isUncertain(sid: number, session: SessionId): boolean {
     const { confirmed, data } = this.server(sid)
     return confirmed.has(session) && !data.sessions.has(session)
+  }
+
+  private accept(
+    step: { readonly connection: number; readonly server: number },
+    timeOut: number,
+    isOld: boolean,
+  ): MemberConnection {
+    const connection: MemberConnection = {
+      number: step.connection,
+      server: this.server(step.server),
+      session: 0n,
+      state: 'waiting',
+      idleTicks: 0,
+      timeOut,
+      isOld,
+      outputs: [],
+    }
+    this.connections.set(step.connection, connection)
+    return connection
   }
 
   private injectFault(fault: Fault, ordered: readonly SessionId[]): void {
@@ -111,14 +129,16 @@ export class SessionEnsemble extends SessionRequests {
     const living = [...this.sessions.values()].filter(({ state }) => state !== 'ended')
     for (const session of living.sort((a, b) => ordered.indexOf(a.id) - ordered.indexOf(b.id)))
       this.checkExpiry(session)
+    for (const connection of this.connections.values())
+      if (connection.server.owesResponse(connection) && ++connection.idleTicks > maxIdleTicks)
+        connection.server.close(connection)
   }
 
   /** A learner answers the leader's PING with the sessions that it has heard from, and the leader touches them. */
   private report({ sid, heard }: EnsembleMember): void {
-    for (const [id, timeOut] of heard) {
-      const session = this.sessions.get(id)
-      if (!session?.stepServer({ type: 'PING' }, sid).includes('report')) continue
-      if (session.stepServer({ type: 'REPORT' }).includes('touch')) session.touch(timeOut, this.now)
+    for (const [id, session] of this.sessions) {
+      if (!session.parts.has(sid) || !session.stepServer({ type: 'PING' }, sid).includes('report')) continue
+      if (session.stepServer({ type: 'REPORT' }).includes('touch')) session.touch(heard.get(id)!, this.now)
     }
     heard.clear()
   }
@@ -171,6 +191,7 @@ export class SessionEnsemble extends SessionRequests {
   ): void {
     server.leave(how)
     for (const session of this.sessions.values()) {
+      if (session.parts.has(server.sid)) session.stepServer({ type: 'LEAVE' }, server.sid)
       session.parts.delete(server.sid)
       if (creatorOf(session.id) !== server.sid) continue
       session.stepLocal({ type: 'LEADER_LOST', isCreationKept })

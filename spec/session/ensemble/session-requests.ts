@@ -20,7 +20,10 @@ import { creatorOf, type Setting, TrackedSession } from './tracked-session.js'
 
 export class SessionRequests {
   readonly sessions = new Map<SessionId, TrackedSession>()
-  readonly servers = [1, 2, 3].map((sid) => new EnsembleMember(sid, (connection) => this.closed(connection)))
+  /** Server 4 is an observer, which treats sessions as a follower does. */
+  readonly servers = [1, 2, 3, 4].map(
+    (sid) => new EnsembleMember(sid, (connection) => this.closed(connection)),
+  )
   readonly log = new EnsembleLog(this.servers)
   leader = this.servers[0]!
 
@@ -48,7 +51,9 @@ export class SessionRequests {
     const { server } = connection
     const session = this.sessions.get(connection.session)!
     if (this.isEnding(connection)) return // SESSION-35
-    if (kind !== 'auth') this.touch(connection, session) // SESSION-25
+    if (kind === 'badAuth') server.take({ connection, xid, isWrite: false, err: ErrorCode.AuthFailed })
+    if (kind === 'badAuth' || kind === 'badFrame') return server.finish(connection)
+    if (kind !== 'auth') this.touch(connection, session, kind === 'read' ? 'read' : 'write') // SESSION-25
     if (kind === 'auth' || kind === 'read') server.take({ connection, xid, isWrite: false })
     else if (kind === 'close') this.close(connection, session, xid)
     else if (server.mode === 'readOnly')
@@ -119,12 +124,18 @@ export class SessionRequests {
       session === undefined ? [] : this.decideRenewal(session, connection, request, isPasswordRight)
     if (isUnknownToMachine || actions.includes('closeEarlierConnection')) server.close(earlier)
     server.attach(connection, id)
-    const isAlive = actions.includes('welcome') && (session!.isLocal || this.revalidate(session!, server))
+    const isGlobal = session?.isLocal === false && isPasswordRight && server.mode === 'serving'
+    const isRenewed = actions.includes('welcome')
+    const isAlive = isGlobal ? this.revalidate(session, server, isRenewed) : isRenewed
     const answer = (): void => {
       const waiting = server.attached.get(id)
       // SESSION-53: the answer to an earlier connection's question doesn't count.
       if (waiting !== connection || waiting.state !== 'waiting') return
-      if (!isAlive) return server.refuse(waiting)
+      const isWelcome =
+        isGlobal && asksLeader
+          ? session.stepServer({ type: 'REVALIDATED', isAlive }, server.sid).includes('welcome')
+          : isAlive
+      if (!isWelcome) return server.refuse(waiting)
       if (asksLeader) server.confirmed.add(id)
       this.touch(waiting, session!) // SESSION-43
       server.welcome(waiting)
@@ -134,10 +145,10 @@ export class SessionRequests {
   }
 
   /** SESSION-53, SESSION-54: the leader makes this server the owner of a living session. */
-  private revalidate(session: TrackedSession, { sid }: EnsembleMember): boolean {
-    const actions = session.stepServer({ type: 'HANDSHAKE', isAlive: true }, sid)
+  private revalidate(session: TrackedSession, { sid }: EnsembleMember, isAlive: boolean): boolean {
+    const actions = session.stepServer({ type: 'HANDSHAKE', isAlive }, sid)
     if (!actions.includes('askLeader')) return actions.includes('welcome')
-    return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
+    return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive }).includes('confirm')
   }
 
   /**
@@ -170,11 +181,12 @@ export class SessionRequests {
    * SESSION-31, SESSION-91: records a client's activity. If a learner sees activity of a global session, the timeout restarts
    * only when the leader receives that learner's report.
    */
-  private touch({ server, timeOut }: MemberConnection, session: TrackedSession): void {
-    if (
-      session.isLocal ||
-      session.stepServer({ type: 'REQUEST', kind: 'read' }, server.sid).includes('touch')
-    )
+  private touch(
+    { server, timeOut }: MemberConnection,
+    session: TrackedSession,
+    kind: 'read' | 'write' = 'read',
+  ): void {
+    if (session.isLocal || session.stepServer({ type: 'REQUEST', kind }, server.sid).includes('touch'))
       session.touch(timeOut, this.now)
     else server.heard.set(session.id, timeOut)
   }

@@ -57,6 +57,16 @@ export class TrackedSession {
     return this.life.context.connection
   }
 
+  /** The timeout of the last touch, in milliseconds. */
+  get timeOut(): number {
+    return this.life.context.timeOut
+  }
+
+  /** SESSION-30: when the session becomes overdue. */
+  get expiresAt(): number {
+    return this.life.context.expiresAt
+  }
+
   /** SESSION-50: the server through which the session was last opened or renewed. */
   get owner(): number | null {
     return this.parts.get(this.setting.leader.sid)?.context.owner ?? null
@@ -64,11 +74,10 @@ export class TrackedSession {
 
   /** Steps one server's view; by default the leader's. */
   stepServer(event: SessionServerEvent, sid = this.setting.leader.sid): readonly string[] {
-    const [part, actions] = transition(
-      sessionServerMachine,
-      this.parts.get(sid) ?? this.firstPart(sid),
-      event,
-    )
+    const before = this.parts.get(sid) ?? this.firstPart(sid)
+    for (const taken of sessionServerMachine.getTransitionData(before, event))
+      this.setting.onTransition(taken)
+    const [part, actions] = transition(sessionServerMachine, before, event)
     this.parts.set(sid, part)
     return actions.map(({ type }) => type)
   }
@@ -114,9 +123,8 @@ export class TrackedSession {
 
   /** A server's initial view. It never times out, because only injected faults separate servers in this model. */
   private firstPart(sid: number): SnapshotFrom<typeof sessionServerMachine> {
-    const [looking] = initialTransition(sessionServerMachine, { sid, maxSilence: Infinity })
-    return transition(sessionServerMachine, looking, {
-      type: sid === this.setting.leader.sid ? 'LEAD' : 'FOLLOW',
-    })[0]
+    this.parts.set(sid, initialTransition(sessionServerMachine, { sid, maxSilence: Infinity })[0])
+    this.stepServer({ type: sid === this.setting.leader.sid ? 'LEAD' : 'FOLLOW' }, sid)
+    return this.parts.get(sid)!
   }
 }

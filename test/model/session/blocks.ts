@@ -15,9 +15,10 @@ import {
   send,
   setClocks,
   wait,
+  word,
 } from './commands.js'
 
-/** The random choices of a block. The session of `a` starts on `here`; `there` and `third` are the other servers. */
+/** The random choices of a block. The session of `a` starts on `here`; `there` and `third` are other servers. */
 export interface Choices {
   readonly here: number
   readonly there: number
@@ -147,6 +148,39 @@ export const blocks = {
     open('c', here),
     renew('a', here),
     wait(3),
+  ],
+  'lose the disk while the clock is set back': ({ here, there, flag }) => [
+    open('a', here, 10_000),
+    renew('a', there, { timeOut: 10_000 }),
+    setClocks(-1),
+    restart(here, true),
+    open('b', here),
+    send('b', 'close'),
+    restart(here, flag),
+    open('c', here),
+  ],
+  'send bad input': ({ here, there, requests, flag }) => [
+    open('a', here),
+    word(here),
+    ...(flag ? [hold] : []),
+    send('a', 'own', 'badAuth', 'write'),
+    renew('b', there),
+    send('b', ...requests, 'badFrame', 'write'),
+    commit,
+    renew('a', here),
+    wait(2),
+    send('a', flag ? 'badAuth' : 'badFrame'),
+    wait(2),
+  ],
+  'wait for a disk that never syncs': ({ here, there, requests }) => [
+    open('a', here, 10_000),
+    hold,
+    send('a', 'own'),
+    wait(2),
+    send('a', ...requests),
+    open('b', there),
+    wait(22),
+    commit,
   ],
   'lose the quorum': ({ here, there, timeOut, requests }) => [
     open('a', here),

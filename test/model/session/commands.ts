@@ -1,10 +1,12 @@
-/** The commands of the sessions' model test, for an ensemble of three servers. */
+/** The commands of the sessions' model test, for an ensemble of three voters and an observer. */
 import type { Fault, RequestKind } from '../../../spec/session/ensemble/ensemble-steps.js'
 import type { SessionSettings } from '../../../spec/session/timeouts.js'
 
 export * from '../../../spec/session/ensemble/ensemble-steps.js'
 
-export const sids = [1, 2, 3] as const
+export const voters = [1, 2, 3] as const
+export const observer = 4
+export const sids = [...voters, observer] as const
 export const settings: SessionSettings = {
   tickTime: 2000,
   minSessionTimeout: 4000,
@@ -32,6 +34,7 @@ export type Command =
   | Handshake
   | { readonly type: 'disconnect'; readonly client: string }
   | { readonly type: 'send'; readonly client: string; readonly requests: readonly RequestKind[] }
+  | { readonly type: 'word'; readonly server: number }
   | { readonly type: 'wait'; readonly ticks: number }
   | Fault
 
@@ -67,6 +70,7 @@ export const send = (client: string, ...requests: readonly RequestKind[]): Comma
   requests,
 })
 export const disconnect = (client: string): Command => ({ type: 'disconnect', client })
+export const word = (server: number): Command => ({ type: 'word', server })
 export const wait = (ticks: number): Command => ({ type: 'wait', ticks })
 export const hold: Command = { type: 'hold' }
 export const commit: Command = { type: 'commit' }

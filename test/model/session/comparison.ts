@@ -7,6 +7,7 @@ import {
   type Command,
   type Fault,
   type Handshake,
+  observer,
   phase,
   type SessionKind,
   settings,
@@ -27,9 +28,6 @@ export async function compare({ kind, commands }: Program, coverage: TransitionC
   for (const command of commands) await comparison.perform(command)
 }
 
-/** A server closes a connection that has waited for 20 ticks (WIRE-92). The model of sessions lacks that limit, so stalls end before it. */
-const maxStalledTicks = 18
-
 export class Comparison {
   readonly real: Ensemble
   private readonly spec: SessionEnsemble
@@ -38,8 +36,6 @@ export class Comparison {
   private readonly connections = new Map<string, number>()
   private readonly sessions = new Map<string, SessionId>()
   private requests = 0
-  /** How long some server has lagged, or the disks have been held. */
-  private stalledTicks = 0
 
   constructor(kind: SessionKind, coverage: TransitionCoverage) {
     this.real = new Ensemble(kind)
@@ -48,20 +44,7 @@ export class Comparison {
 
   async perform(command: Command): Promise<void> {
     this.transcript.push(JSON.stringify(command))
-    for (const step of this.stepsOf(command)) {
-      if (step.type === 'tick') await this.limitStall()
-      await this.take(step)
-    }
-  }
-
-  private async limitStall(): Promise<void> {
-    const { log, servers } = this.spec
-    const isStalled = log.isHeld || servers.some(({ inbox }) => inbox !== undefined)
-    this.stalledTicks = isStalled ? this.stalledTicks + 1 : 0
-    if (this.stalledTicks <= maxStalledTicks) return
-    await this.perform({ type: 'catchUp' })
-    await this.perform({ type: 'commit' })
-    this.stalledTicks = 0
+    for (const step of this.stepsOf(command)) await this.take(step)
   }
 
   async take(step: Step): Promise<void> {
@@ -95,13 +78,22 @@ export class Comparison {
   private stepsOf(command: Command): readonly Step[] {
     if (command.type === 'wait') return Array.from({ length: command.ticks }, () => ({ type: 'tick' }))
     if (command.type === 'connect') return this.handshake(command)
+    if (command.type === 'word')
+      return this.spec.server(command.server).mode === 'down'
+        ? []
+        : [{ ...command, connection: this.spec.connections.size + 1 }]
     if (command.type !== 'send' && command.type !== 'disconnect') return this.prepared(command)
     const connection = this.spec.connections.get(this.connections.get(command.client) ?? 0)
     if (connection === undefined || connection.state === 'closed') return []
     if (command.type === 'disconnect') return [{ type: 'disconnect', connection: connection.number }]
     if (connection.state === 'waiting') return []
-    // SESSION-35 leaves open whether an ending session's `auth` is answered.
-    const kinds = command.requests.filter((kind) => kind !== 'auth' || !this.spec.isEnding(connection))
+    // SESSION-35 leaves open whether an ending session's connection still reacts to `auth` and to bad input.
+    const isEnding = this.spec.isEnding(connection) || connection.state === 'leaving'
+    const closesAt = command.requests.indexOf('close')
+    const isOpenAt = (at: number) => !isEnding && (closesAt === -1 || at < closesAt)
+    const kinds = command.requests.filter(
+      (kind, at) => isOpenAt(at) || !['auth', 'badAuth', 'badFrame'].includes(kind),
+    )
     const requests = kinds.map((kind) => ({ kind, number: ++this.requests }))
     return [{ type: 'send', connection: connection.number, requests }]
   }
@@ -131,7 +123,7 @@ export class Comparison {
   private prepared(fault: Fault): readonly Step[] {
     const { leader, servers } = this.spec
     const catchUp: Step = { type: 'catchUp' }
-    if (fault.type === 'elect') return [catchUp, fault]
+    if (fault.type === 'elect') return fault.server === observer ? [] : [catchUp, fault]
     if (fault.type === 'setClocks') return [fault]
     if (leader.mode !== 'serving') return []
     if (!('server' in fault)) return fault.type === 'hold' ? [catchUp, fault] : [fault]

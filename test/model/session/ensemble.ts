@@ -1,4 +1,4 @@
-/** Three real members on simulated machines. Network and disks take no time, and the commands choose the leader. */
+/** Real members on simulated machines. Network and disks take no time, and the commands choose the leader. */
 import { ErrorCode, type Reply, type Request, type SessionId } from '../../../spec/vocabulary/index.js'
 import type { ClientEvent } from '../../../src/client/recorded-events.js'
 import type { Client } from '../../../src/client/recording-client.js'
@@ -11,7 +11,16 @@ import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
 import { SteppedElections } from '../../../src/simulate/steered/one-step-elections.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { JuteWriter, writeConnectRequest } from '../../../src/core/wire/index.js'
-import { type Numbered, pathOf, phase, type SessionKind, settings, sids, type Step } from './commands.js'
+import {
+  pathOf,
+  phase,
+  type RequestKind,
+  type SessionKind,
+  settings,
+  sids,
+  type Step,
+  voters,
+} from './commands.js'
 import {
   formatReply,
   formatResponse,
@@ -36,6 +45,8 @@ interface Connection {
   readonly server: number
   /** The number of its events that were observed. */
   observed: number
+  /** The response to a four-letter word, since the last observation. */
+  text: string[]
 }
 
 export class Ensemble extends SimulatedMachines {
@@ -47,21 +58,23 @@ export class Ensemble extends SimulatedMachines {
   /** The syncs that wait for `commit`; undefined while the disks work. */
   private held: (() => void)[] | undefined
 
-  constructor(kind: SessionKind) {
+  /** @param syncLimit by default, no learner is given up for lagging */
+  constructor(kind: SessionKind, syncLimit = 1000) {
     super(new Random(1), InstantNetwork)
     const keys = {
       // SESSION-21: the shortest timeout is the default one.
       tickTime: settings.tickTime,
       maxSessionTimeout: settings.maxSessionTimeout,
-      // No learner is given up for lagging, and one without data gets a snapshot.
-      syncLimit: 1000,
+      syncLimit,
+      // A learner without data gets a snapshot.
       'zookeeper.snapshotSizeFactor': -1,
       preAllocSize: 1,
+      'observer.election.DelayMs': 0,
       'readonlymode.enabled': true,
       localSessionsEnabled: kind !== 'global',
       localSessionsUpgradingEnabled: kind === 'upgraded',
     }
-    const { config, ensemble } = readConfig(configFile(sids, sids.length, keys), 'zoo.cfg')
+    const { config, ensemble } = readConfig(configFile(sids, voters.length, keys), 'zoo.cfg')
     for (const sid of sids)
       this.install(sid, {
         random: new Random(sid),
@@ -100,7 +113,7 @@ export class Ensemble extends SimulatedMachines {
     const outputs = [...this.connections].flatMap(([number, connection]) => {
       const events = connection.client.events.slice(connection.observed)
       connection.observed += events.length
-      return events.map((event) => `${number}: ${formatEvent(event)}`)
+      return [...connection.text.splice(0), ...events.map(formatEvent)].map((line) => `${number}: ${line}`)
     })
     const servers = sids.flatMap((sid) => {
       const core = this.coreOf(sid)
@@ -120,14 +133,19 @@ export class Ensemble extends SimulatedMachines {
     switch (step.type) {
       case 'connect':
         return void this.greet(step)
+      case 'word':
+        return void this.sendWord(step)
       case 'disconnect':
         return this.network.reset(
           `client${step.connection}`,
           hostOf(this.connections.get(step.connection)!.server),
         )
       case 'send':
-        for (const each of step.requests)
-          void this.connections.get(step.connection)!.client.request(requestOf(each), each.number)
+        for (const { kind, number } of step.requests) {
+          const { client } = this.connections.get(step.connection)!
+          if (kind === 'badFrame') client.sendRaw(Buffer.alloc(4, 0xff))
+          else void client.request(requestOf(kind, number), number)
+        }
         return
       case 'tick':
         return this.finishTick()
@@ -156,9 +174,25 @@ export class Ensemble extends SimulatedMachines {
     }
   }
 
+  private async dial(number: number, server: number): Promise<Connection> {
+    const connection = {
+      client: await this.connect(server, { from: `client${number}` }),
+      server,
+      observed: 0,
+      text: [],
+    }
+    this.connections.set(number, connection)
+    return connection
+  }
+
+  private async sendWord({ connection, server }: Extract<Step, { type: 'word' }>): Promise<void> {
+    const { client, text } = await this.dial(connection, server)
+    client.received = (bytes) => void text.push(bytes.toString())
+    client.sendRaw(Buffer.from('ruok'))
+  }
+
   private async greet({ connection, server, request }: Extract<Step, { type: 'connect' }>): Promise<void> {
-    const client = await this.connect(server, { from: `client${connection}` })
-    this.connections.set(connection, { client, server, observed: 0 })
+    const { client } = await this.dial(connection, server)
     // `client.greet` would add the `readOnly` byte that an old client lacks.
     const writer = new JuteWriter()
     writeConnectRequest(writer, request)
@@ -178,7 +212,7 @@ export class Ensemble extends SimulatedMachines {
     }
     await this.startAll()
     // All have the same writes, but a snapshot may have left a server with the later zxid of an epoch (SERVICE-62).
-    const leader = (this.leader = this.elections.best(sids, preferred))
+    const leader = (this.leader = this.elections.best(voters, preferred))
     await this.join([leader, ...sids.filter((sid) => sid !== leader)])
   }
 
@@ -213,11 +247,12 @@ export class Ensemble extends SimulatedMachines {
   }
 }
 
-function requestOf({ kind, number }: Numbered): Request {
+function requestOf(kind: Exclude<RequestKind, 'badFrame'>, number: number): Request {
   const path = pathOf({ kind, number })
   const texts = {
     read: 'exists /',
     auth: 'auth ip any',
+    badAuth: 'auth unknown any',
     write: `create ${path}`,
     own: `${number % 2 === 0 ? 'create' : 'create2'} ${path} mode=ephemeral`,
     ownInMulti: `multi check /; create ${path} mode=ephemeral`,

@@ -25,7 +25,7 @@ export const observe = ({ log, connections, servers }: SessionEnsemble): Observa
 })
 
 function formatOutput(output: Output): string {
-  if (output === 'closed') return output
+  if (typeof output === 'string') return output
   return 'xid' in output ? formatReply(output.xid, output.err) : formatResponse(output)
 }
 

@@ -18,6 +18,7 @@ import {
   type SessionKind,
   sids,
   wait,
+  word,
 } from './commands.js'
 import type { Program } from './comparison.js'
 
@@ -30,6 +31,8 @@ const requests = fc.array(
     'read',
     'read',
     'auth',
+    'badAuth',
+    'badFrame',
     'write',
     'write',
     'own',
@@ -64,7 +67,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
       .map((args) => renew(...args)),
   },
   { weight: 6, arbitrary: fc.tuple(client, requests).map(([who, list]) => send(who, ...list)) },
-  { weight: 1, arbitrary: client.map(disconnect) },
+  { weight: 1, arbitrary: fc.oneof(client.map(disconnect), server.map(word)) },
   { weight: 3, arbitrary: fc.integer({ min: 1, max: 3 }).map(wait) },
   { weight: 4, arbitrary: fc.oneof(fc.constantFrom(hold, commit, catchUp), server.map(lag)) },
   {
@@ -94,12 +97,13 @@ export const programs: fc.Arbitrary<Program> = fc.record({
   commands: fc.array(disturbedBlock, { minLength: 1, maxLength: 2 }).map((list) => list.flat()),
 })
 
-/** Each block undisturbed, from the leader to a learner, back, and between learners, so that no aim depends on the seed. */
+/** Each block undisturbed, from the leader to a learner, back, from the observer, and between followers, so that no aim depends on the seed. */
 export const plainPrograms: readonly Program[] = Object.values(blocks).flatMap((block) =>
   (
     [
       ['global', { here: 1, there: 2, third: 3, timeOut: 60_000, flag: true }],
       ['global', { here: 2, there: 1, third: 3, timeOut: 0, flag: true }],
+      ['global', { here: 4, there: 3, third: 2, timeOut: 4000, flag: false }],
       ['upgraded', { here: 3, there: 2, third: 1, timeOut: 8100, flag: false }],
     ] as const
   ).map(([kind, chosen]) => ({ kind, commands: block({ ...chosen, requests: ['write', 'read'] }) })),
@@ -158,7 +162,7 @@ export const regressions: Readonly<Record<number, Program>> = {
     commands: [open('a', 3), lag(2), wait(2), renew('b', 2), wait(2), open('a', 2), wait(2)],
   },
   868128: { kind: 'global', commands: [lag(3), open('a', 3), wait(2), open('a', 3), wait(2)] },
-  // A handshake would wait beyond the limit of WIRE-92, for a follower and then for the disks.
+  // A handshake waits beyond the limit of WIRE-92, for a follower and then for the disks.
   629146: {
     kind: 'global',
     commands: [open('a', 3), lag(2), renew('b', 2), wait(23), hold, open('c', 1), wait(23)],
