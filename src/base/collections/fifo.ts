@@ -21,6 +21,11 @@ export class Fifo<T> {
     return this.items[this.head + place]
   }
 
+  /** A copy of the oldest `count` items, oldest first; of all by default. */
+  toArray(count = this.length): T[] {
+    return this.items.slice(this.head, this.head + count) as T[]
+  }
+
   shift(): T | undefined {
     const item = this.items[this.head]
     if (this.length === 0) return undefined

@@ -69,7 +69,7 @@ export class CommittedLog {
 
   /** Returns the transactions, oldest first. */
   toArray(): readonly Transaction[] {
-    return Array.from({ length: this.length }, (_, index) => this.transactions.at(index)!)
+    return this.transactions.toArray()
   }
 
   /** Returns the first and the last zxid in this log. If the log is empty, both are `lastProcessed` (BROADCAST-31). */

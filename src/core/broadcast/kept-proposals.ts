@@ -68,13 +68,11 @@ export class KeptProposals {
   takeCommitted(): readonly Transaction[] {
     const { committedCount } = this
     this.marked = 0
-    return Array.from({ length: committedCount }, () => this.take()).filter((each) => each !== undefined)
+    return Array.from({ length: committedCount }, () => this.take()!)
   }
 
   /** The oldest `count` proposals; all by default. */
-  list(count = this.kept.length): readonly Transaction[] {
-    return Array.from({ length: count }, (_, index) => this.kept.at(index)).filter(
-      (each) => each !== undefined,
-    )
+  list(count?: number): readonly Transaction[] {
+    return this.kept.toArray(count)
   }
 }

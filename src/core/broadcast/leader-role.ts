@@ -215,7 +215,7 @@ export class LeaderRole implements LearnersLeader {
   }
 
   isSynchronizing({ learner }: On<'SNAPSHOT_SENT'>): boolean {
-    return learner.stage === stages.synchronizing && learner.isReceivingSnapshot
+    return learner.isReceivingSnapshot
   }
 
   finishSynchronization({ learner }: On<'SNAPSHOT_SENT'>): void {
@@ -249,7 +249,7 @@ export class LeaderRole implements LearnersLeader {
       this.effects.push({ type: 'SEND_SNAPSHOT', to: learner.id, upTo: choice.upTo })
     } else learner.sendChosen(choice)
     if (!learner.isFollower) return
-    for (const transaction of this.proposals.after(choice.upTo)) learner.sendOutstanding(transaction)
+    for (const transaction of this.proposals.list()) learner.sendOutstanding(transaction)
   }
 
   /**
@@ -486,9 +486,7 @@ export class LeaderRole implements LearnersLeader {
    * quorum needs (RECONFIGURATION-47).
    */
   private get sendsManySnapshots(): boolean {
-    const sent = this.learners
-      .all()
-      .filter(({ stage, isReceivingSnapshot }) => isReceivingSnapshot && stage === stages.synchronizing)
+    const sent = this.learners.all().filter(({ isReceivingSnapshot }) => isReceivingSnapshot)
     return sent.length >= (this.options.maxSnapshots ?? Infinity)
   }
 

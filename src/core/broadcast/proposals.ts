@@ -75,14 +75,9 @@ export class Proposals {
     return earlier === undefined || zxid > earlier.upTo || earlier.quorums.isQuorum(sids)
   }
 
-  /** The proposals after a zxid, oldest first. */
-  after(zxid: Zxid): readonly Transaction[] {
-    const later: Transaction[] = []
-    for (let index = 0; index < this.outstanding.length; index++) {
-      const transaction = this.outstanding.at(index)
-      if (transaction !== undefined && transaction.header.zxid > zxid) later.push(transaction)
-    }
-    return later
+  /** The uncommitted proposals, oldest first. */
+  list(): readonly Transaction[] {
+    return this.outstanding.toArray()
   }
 
   /**

@@ -60,13 +60,13 @@ function chooseByZxid(leader: LeaderHistory, peerZxid: Zxid): Choice {
   if (peerZxid === lastProcessed) return { type: 'DIFF', zxid: peerZxid, transactions: [], upTo: peerZxid }
   // BROADCAST-32: the learner has proposals that are not committed. If it kept them, it would serve writes that others lack. A
   // zxid with counter 0 is the start of an epoch, not a transaction, so there is nothing to truncate (BROADCAST-35).
-  if (peerZxid > max && counterOf(peerZxid) !== 0n)
-    return { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
+  if (peerZxid > max)
+    return counterOf(peerZxid) === 0n ? snap : { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
   const log = committedLog.toArray()
-  if (peerZxid >= min && peerZxid <= max) return fromLog(log, peerZxid, max) ?? snap // BROADCAST-33
+  if (peerZxid >= min) return fromLog(log, peerZxid, max) ?? snap // BROADCAST-33
   // BROADCAST-34: if the learner's zxid is older than the oldest transaction in memory (`min`), memory may lack some that it
   // needs, so read the log on disk too.
-  return (peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap
+  return fromDisk(leader, log, peerZxid, max) ?? snap
 }
 
 /**
@@ -82,8 +82,8 @@ function fromDisk(
   const [first] = log
   if (first === undefined) return undefined
   const older = host.logFrom?.(peerZxid, first.header.zxid) ?? []
-  const [from, last] = [older[0]?.header.zxid, older.at(-1)?.header.zxid]
-  if (from === undefined || last === undefined || from > peerZxid) return undefined
+  if (older.length === 0 || older[0]!.header.zxid > peerZxid) return undefined
+  const last = older.at(-1)!.header.zxid
   // Transactions that this server received by SNAP are in no log, so the two logs may have a gap that a DIFF would skip.
   return follows(first.header.zxid, last) ? fromLog([...older, ...log], peerZxid, max) : undefined
 }
@@ -91,20 +91,19 @@ function fromDisk(
 /**
  * Chooses DIFF, or TRUNC to the last zxid that both servers have, followed by the transactions that the learner lacks.
  * Returns undefined if the learner needs SNAP.
+ * @param log its first zxid is at most `peerZxid`, and its last, `max`, is at least `peerZxid`
  */
 function fromLog(log: readonly Transaction[], peerZxid: Zxid, max: Zxid): Choice | undefined {
-  const firstMissingIndex = log.findIndex(({ header }) => header.zxid > peerZxid)
-  const transactions = firstMissingIndex === -1 ? [] : log.slice(firstMissingIndex)
-  const before = (firstMissingIndex === -1 ? log.at(-1) : log[firstMissingIndex - 1])?.header.zxid
-  const upTo = transactions.at(-1)?.header.zxid ?? peerZxid
+  const lastShared = log.findLastIndex(({ header }) => header.zxid <= peerZxid)
+  const transactions = log.slice(lastShared + 1)
+  const before = log[lastShared]!.header.zxid
   // BROADCAST-35: DIFF is safe only if the learner's history is a prefix of the leader's. So its last zxid must be in the log,
   // or be the start of an epoch. Any other zxid is a proposal that was never committed, and DIFF would leave it in place.
   if (before === peerZxid || counterOf(peerZxid) === 0n)
-    return { type: 'DIFF', zxid: max, transactions, upTo }
-  const next = transactions[0]?.header.zxid
+    return { type: 'DIFF', zxid: max, transactions, upTo: max }
   // TRUNC would cut the learner's log back to `before`. If the leader's next transaction is of another epoch than the
   // learner's last zxid, the learner may never have had `before`. Its history would then still differ from the leader's
   // after TRUNC.
-  if (before === undefined || next === undefined || epochOf(next) !== epochOf(peerZxid)) return undefined
-  return { type: 'TRUNC', zxid: before, transactions, upTo }
+  if (epochOf(transactions[0]!.header.zxid) !== epochOf(peerZxid)) return undefined
+  return { type: 'TRUNC', zxid: before, transactions, upTo: max }
 }

@@ -40,7 +40,7 @@ export const peerMutants: readonly PeerMutant[] = [
     // ZOOKEEPER-2418
     id: 'diff-across-a-gap',
     file: 'src/core/broadcast/synchronize.ts',
-    find: '(peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap',
+    find: 'fromDisk(leader, log, peerZxid, max) ?? snap',
     replace: "peerZxid === 0n ? snap : { type: 'DIFF', zxid: max, transactions: log, upTo: max }",
     rules: ['BROADCAST-34'],
     only: 'crosses the gap',

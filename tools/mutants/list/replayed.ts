@@ -71,7 +71,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
     file: 'src/core/broadcast/leader-role.ts',
     find: 'ackOwn({ zxid }) {',
     replace:
-      "ackOwn({ zxid }) {\n        for (const transaction of this.proposals.after(0n)) this.forward(this.learners.followers, { type: 'PROPOSAL', transaction });",
+      "ackOwn({ zxid }) {\n        for (const transaction of this.proposals.list()) this.forward(this.learners.followers, { type: 'PROPOSAL', transaction });",
     rules: ['BROADCAST-51'],
   },
   {
