@@ -11,12 +11,15 @@ import { learnerHandlerMachine as specHandler } from '../../spec/broadcast/learn
 import { leaderMachine } from '../../src/core/broadcast/leader-machine.js'
 import { learnerHandlerMachine } from '../../src/core/broadcast/learner-handler-machine.js'
 import { learnerMachine } from '../../src/core/broadcast/learner-machine.js'
+import { lastEpoch } from '../../src/core/tree/zxid.js'
 import { runs } from '../support/runs.js'
 import { assertTaken } from './support/assert-taken.js'
+import { committedLogPrograms, compareCommittedLog } from './broadcast/committed-log.js'
 import { compareCommands, comparePaths } from './broadcast/comparison.js'
 import { BroadcastCoverage } from './broadcast/coverage.js'
 import { leaderRole } from './broadcast/leader-commands.js'
-import { leaderPrograms, leaderScopes } from './broadcast/leader-programs.js'
+import { leaderPrograms } from './broadcast/leader-programs.js'
+import { leaderScopes } from './broadcast/leader-scopes.js'
 import { learnerRole } from './broadcast/learner-commands.js'
 import { learnerPrograms, learnerScopes } from './broadcast/learner-programs.js'
 import { schedules, serverExamples, serverPrograms } from './broadcast/server-programs.js'
@@ -31,6 +34,21 @@ import {
 import { assertPrograms } from './support/assert-programs.js'
 
 // Only the paths count for the coverage, so it doesn't depend on the seed.
+
+test.serial(
+  'BROADCAST-16: the committed log keeps the newest transactions that fit its limits',
+  async (t) => {
+    await t.notThrowsAsync(assertPrograms(committedLogPrograms, compareCommittedLog, { numRuns: runs(500) }))
+  },
+)
+
+test.serial('a server leads only if a later epoch than its accepted one exists (BROADCAST-21)', (t) => {
+  const { setup } = leaderScopes['one follower']!
+  const lead = (acceptedEpoch: number) => () =>
+    compareCommands(leaderRole, { ...setup, disk: { ...setup.disk, acceptedEpoch } }, [['lead']])
+  for (const epoch of [0, lastEpoch - 1]) t.notThrows(lead(epoch))
+  for (const epoch of [-1, lastEpoch]) t.throws(lead(epoch), { message: /must be 0 to 2147483646/ })
+})
 
 test.serial('a learner behaves as the spec on paths that take every transition', async (t) => {
   const coverage = new BroadcastCoverage()

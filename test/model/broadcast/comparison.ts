@@ -4,7 +4,7 @@ import { fromTransition } from 'xstate'
 import { adjacencyMapToArray, getAdjacencyMap } from 'xstate/graph'
 import { isSameValue } from '../../../src/core/machine/same-value.js'
 
-/** A state of the spec's machine, with the state of the rules that only the prose has. It never changes. */
+/** A state of the spec's machine, with its timers and connections. It never changes. */
 export interface Model<Input, Self> {
   /** The inputs that led here. */
   readonly inputs: readonly Input[]
@@ -130,3 +130,12 @@ function compare<Input>(subject: Subject<Input>, model: Model<Input, unknown>): 
 
 /** An item of a list for any number, so that a generated number shrinks towards the first item. */
 export const choose = <Item>(items: readonly Item[], pick: number): Item => items[pick % items.length]!
+
+/** A pattern that some line of the log must match. */
+export type Fact = string | RegExp
+
+/** The wording of a log is free. @returns the log if it states all facts, and otherwise the missing ones */
+export function requireFacts(log: readonly string[], facts: readonly Fact[]): readonly string[] {
+  const missing = facts.filter((fact) => !log.some((line) => line.match(fact) !== null))
+  return missing.length === 0 ? log : missing.map(String)
+}

@@ -3,6 +3,7 @@ import * as fc from 'fast-check'
 import type { Disk, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { restore } from '../../../spec/broadcast/store.js'
 import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
+import { formatHex } from '../../../src/core/tree/zxid.js'
 import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import type { MemoryServer } from '../../core/broadcast/memory-server.js'
 import { abstract } from '../../core/broadcast/transactions.js'
@@ -47,6 +48,20 @@ export const observeMemory = ({ toLog, applied, lastZxid, committedLog }: Memory
   committedLog: committedLog.toArray().map(abstract),
 })
 
+export const formatZxid = (zxid: Zxid): string => formatHex(BigInt(zxid))
+
+export interface Time {
+  readonly type: 'TIME'
+  readonly halfTicks: number
+  /** The process is paused for much longer than these half ticks. */
+  readonly isPause?: true
+}
+
+/** Time doesn't advance for a paused process, so our server counts a pause of any length as one tick. */
+export const pause: Time = { type: 'TIME', halfTicks: 2, isPause: true }
+
 /** The times of a role's next ticks. Like a server, it ticks twice in each half tick: the first call must change nothing. */
-export const tickTimes = (now: number, halfTicks: number): readonly number[] =>
-  Array.from({ length: 2 * halfTicks }, (_, at) => now + ((at + 1) * limits.tickTime) / 4)
+export function tickTimes(now: number, { halfTicks, isPause }: Time): readonly number[] {
+  const timeOf = (at: number) => now + (isPause ? 60_000 : ((at + 1) * limits.tickTime) / 4)
+  return Array.from({ length: 2 * halfTicks }, (_, at) => timeOf(at))
+}

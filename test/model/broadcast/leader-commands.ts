@@ -1,10 +1,10 @@
 /** The commands for a leader, and the inputs that they stand for in each state. */
 import type { Members } from '../../../spec/broadcast/broadcast-types.js'
-import { learnerOf } from '../../../spec/broadcast/leader-context.js'
+import { learnerOf, type On } from '../../../spec/broadcast/leader-context.js'
 import { areEnoughFor } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
 import { choose, type Role } from './comparison.js'
-import { limits } from './disks.js'
+import { limits, pause } from './disks.js'
 import { flaws, type LeaderInput, type LeaderSetup } from './leader-inputs.js'
 import { LeaderModel } from './leader-model.js'
 import { LeaderSubject } from './leader-subject.js'
@@ -25,6 +25,7 @@ export const nextMembers: readonly Members[] = [
   { participants: [1], observers: [9] },
   { participants: [1, 2, 3, 4], observers: [] },
   { participants: [1, 4], observers: [9] },
+  { participants: [2, 4], observers: [9] },
 ]
 
 const only = (condition: boolean, input: LeaderInput) => (condition ? input : undefined)
@@ -47,6 +48,9 @@ const moves = {
     type: 'TIME',
     halfTicks: choose([1, 2 * limits.initLimit + 1, 2 * limits.syncLimit, 2 * limits.initLimit, 4, 2], pick),
   }),
+  pause: () => pause,
+  misuse: (model, _, pick) =>
+    only(model.mayPropose, { type: 'MISUSE', event: choose(['LOGGED', 'PROPOSE'] as const, pick) }),
   // The server checks RECONFIGURATION-11 before it asks the leader.
   reconfigure: (model, _, pick) => {
     const { ensemble, learners } = model.context
@@ -97,6 +101,11 @@ const moves = {
     )
     return { type: 'ACKEPOCH', from, currentEpoch: claimed, lastZxid }
   }),
+  /** HISTORY-23 */
+  askForSnapshot: packet((model, from, pick): LeaderInput => ({
+    ...(moves.ackEpoch(model, from, pick) as On<'ACKEPOCH'>),
+    needsSnapshot: true,
+  })),
   sendSnapshot: (model, sid, pick) =>
     only(
       model.stageOf(sid) === 'synchronizing',
@@ -115,11 +124,12 @@ const moves = {
     const type = choose(['PING', 'REQUEST', 'SYNC', 'REVALIDATE'] as const, pick)
     return type === 'REQUEST' ? { type, from, request: request(model) } : { type, from }
   }),
-  // A synchronization doesn't count for the backlog, and the spec has no sizes: there the excess is beyond any of them.
-  lag: packet((model, from, pick) => {
-    const isSynchronized = ['synchronizing', 'newLeader'].includes(model.stageOf(from) ?? '')
-    return { type: 'BACKLOG', from, excess: choose([0, isSynchronized ? 1_000_000 : 1], pick) }
-  }),
+  lag: packet((model, from, pick) => ({
+    type: 'BACKLOG',
+    from,
+    bytes: model.maxBacklogOf(from) + (pick % 2),
+  })),
+  drop: packet((_, from) => ({ type: 'DROP', from })),
   disconnect: packet((_, from) => ({ type: 'CLOSED', from })),
   /** A correct learner's next step. */
   advance: (model, sid, pick): LeaderInput | undefined => {

@@ -1,9 +1,8 @@
 /**
- * What the spec expects of a leader. The machine and its timers decide wherever they apply. This file adds the rules that only the
- * prose has: unexpected packets, the order of answers and the bound of a queue.
+ * What the spec expects of a leader. This class passes each input to the spec's machine, its timers and its rules for
+ * connections. Where the spec leaves a choice, it takes the one of our server.
  */
 import {
-  awaitedBySync,
   firstLeaderTimers,
   forgetLearner,
   hearLearner,
@@ -16,36 +15,72 @@ import {
 } from '../../../spec/broadcast/broadcast-timers.js'
 import { isCounterUsedUp } from '../../../spec/broadcast/leader-actions.js'
 import {
+  addSync,
+  answerSyncs,
+  endConnection,
+  isIgnoredAck,
+  lastAcked,
+  maxBacklog,
+  mustHandOver,
+  noConnections,
+  openConnection,
+  recordAck,
+  servesClients,
+  skipsProposal,
+} from '../../../spec/broadcast/leader-connections.js'
+import {
   isForwarded,
   type LeaderContext,
   type LeaderEvent,
   leaderOf,
   learnerOf,
+  type On,
 } from '../../../spec/broadcast/leader-context.js'
-import { mayCommit } from '../../../spec/broadcast/leader-members.js'
 import { willVote } from '../../../spec/broadcast/members.js'
-import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
-import { SpecLeader } from '../../../src/compare/traces/spec-leader.js'
-import type { Model } from './comparison.js'
+import type { Sid, Zxid } from '../../../spec/broadcast/zxid.js'
+import { type LeaderTurn, SpecLeader } from '../../../src/compare/traces/spec-leader.js'
+import { type Fact, type Model, requireFacts } from './comparison.js'
 import { limits, loadStore } from './disks.js'
-import { emptyTrace, type LeaderInput, type LeaderSetup, sortTrace } from './leader-inputs.js'
+import {
+  earlierVoterTicks,
+  findBestSuccessors,
+  findSurplusSnapshots,
+  isAwaited,
+  withSnapshotIfTooLong,
+} from './leader-choices.js'
+import {
+  emptyTrace,
+  type LeaderInput,
+  type LeaderSetup,
+  type LeaderTrace,
+  sortTrace,
+  waitLimit,
+} from './leader-inputs.js'
+import { flawFacts, lostQuorumFact, refusalFact, silenceFact, unexpectedFact } from './leader-log.js'
+import {
+  countBytes,
+  isVotingFollower,
+  type LearnerMeter,
+  meterLag,
+  meterPacket,
+  newMeter,
+} from './learner-meters.js'
 
 const own = 1
-/** RECONFIGURATION-35c leaves this time to each server. */
-const earlierVoterTicks = 2
 
 export class LeaderModel implements Model<LeaderInput, LeaderModel> {
   inputs: readonly LeaderInput[] = []
   value = 'elected'
   context: LeaderContext
-  isRetiring = false
-  /** The requests of `sync`, each with the zxid whose commit it waits for. */
-  syncs: readonly { readonly from: Sid; readonly zxid: Zxid }[] = []
-  /** The open connections, each with the last proposal that was acknowledged. */
-  connections = new Map<Sid, Zxid>()
+  private isRetiring = false
+  private links = noConnections
   private timers = firstLeaderTimers
+  private meters = new Map<Sid, LearnerMeter>()
+  /** The last proposal at each half tick. */
+  private proposed: readonly Zxid[] = []
   private successors: readonly Sid[] = []
   private trace = emptyTrace()
+  private facts: Fact[] = []
 
   constructor(readonly setup: LeaderSetup) {
     const { ensemble, disk, olderLog } = setup
@@ -54,51 +89,51 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     this.context = leaderOf(loadStore(own, known, disk))
   }
 
+  get connections(): ReadonlyMap<Sid, Zxid> {
+    return this.links.acked
+  }
+
   get mayWrite(): boolean {
     return this.spec().can('WRITE')
+  }
+
+  get mayPropose(): boolean {
+    return this.value === 'broadcast' && !this.isRetiring && !isCounterUsedUp(this.context)
   }
 
   stageOf(sid: Sid): string | undefined {
     return learnerOf(this.context, sid)?.stage ?? (this.connections.has(sid) ? 'connected' : undefined)
   }
 
-  /** The zxid after which a learner's next acknowledgement is due. */
   ackedBy(sid: Sid): Zxid {
-    const { lastCommitted, epoch } = this.context
-    return Math.max(makeZxid(epoch, 0), lastCommitted, this.connections.get(sid) ?? 0)
+    return lastAcked(this.links, this.context, sid)
+  }
+
+  maxBacklogOf(sid: Sid): number {
+    return maxBacklog(this.context, sid, this.setup.backlogLimit, this.meters.get(sid)!.beforeNewLeader)
   }
 
   after(input: LeaderInput): LeaderModel {
     const next = Object.assign(Object.create(LeaderModel.prototype) as LeaderModel, this)
     next.inputs = [...this.inputs, input]
-    next.connections = new Map(this.connections)
+    next.meters = new Map(this.meters)
     next.trace = emptyTrace()
+    next.facts = []
     next.take(input)
     return next
   }
 
-  expected({ nextLeader }: { readonly nextLeader?: Sid }): object {
+  expected({ nextLeader, log }: { readonly nextLeader?: Sid; readonly log: readonly string[] }): object {
     const { context, value, successors } = this
-    const { database, learners, ensemble } = context
-    const followers = learners.filter((each) => isForwarded(each) && each.observes !== true)
-    const roster = {
-      learners: learners.map(({ sid, stage, observes }) => [sid, observes !== true, stage === 'uptodate']),
-      upToDate: [own, ...followers.filter(({ stage }) => stage === 'uptodate').map(({ sid }) => sid)],
-      census: {
-        learners: this.connections.size,
-        followers: followers.length,
-        withoutVote: followers.filter(({ sid }) => !willVote(ensemble, sid)).length,
-        observers: learners.filter(isForwarded).length - followers.length,
-      },
-      mayWrite: this.mayWrite,
-    }
+    const { database, ensemble } = context
     return {
       trace: sortTrace(this.trace),
+      log: requireFacts(log, this.facts),
       state: value,
       epoch: context.epoch,
-      lastProposed: context.lastProposed,
-      roster: value === 'left' ? null : roster,
-      // RECONFIGURATION-30: any successor will do.
+      zxids: [context.lastProposed, context.lastCommitted],
+      // BROADCAST-65: a server that no longer leads only refuses learners.
+      roster: value === 'left' ? ['CLOSE'] : this.listRoster(),
       nextLeader: successors.find((sid) => sid === nextLeader) ?? successors[0],
       members: [ensemble.version, ensemble.pending?.version],
       disk: context.disk,
@@ -108,28 +143,52 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     }
   }
 
+  private listRoster(): object {
+    const { learners, ensemble } = this.context
+    const followers = learners.filter((each) => isForwarded(each) && each.observes !== true)
+    return {
+      learners: learners.map(({ sid, stage, observes, queue }) => {
+        const { logged, beforeUptodate } = this.meters.get(sid)!
+        const isHeld = this.setup.holding.includes(sid)
+        const [queued, waits] = [countBytes(queue), isAwaited(this.setup, this.context, this.timers, sid)]
+        const kept = beforeUptodate + queued
+        // Only a learner that gets proposals early keeps them in its memory.
+        const memory = isHeld ? null : [kept, waits && kept > waitLimit]
+        return [sid, observes !== true, stage === 'uptodate', logged, queued, waits, memory]
+      }),
+      upToDate: [own, ...followers.filter(({ stage }) => stage === 'uptodate').map(({ sid }) => sid)],
+      census: {
+        learners: this.connections.size,
+        followers: followers.length,
+        withoutVote: followers.filter(({ sid }) => !willVote(ensemble, sid)).length,
+        observers: learners.filter(isForwarded).length - followers.length,
+      },
+      mayWrite: this.mayWrite,
+    }
+  }
+
   private take(input: LeaderInput): void {
     if ('from' in input && input.type !== 'BACKLOG') this.hear(input.from)
     switch (input.type) {
       case 'FOLLOWERINFO':
       case 'OBSERVERINFO':
-        // BROADCAST-68: a server has one connection.
-        if (this.connections.has(input.from)) this.close(input.from)
+        if (this.connections.has(input.from)) this.close(input.from, `server ${input.from} has reconnected`)
         this.connect(input.from)
         return this.receive(input)
       case 'CONNECT':
         return this.connect(input.from)
       case 'BAD_INFO':
-        return this.close(input.from)
+        return this.close(input.from, flawFacts[input.flaw])
       case 'BACKLOG':
-        // BROADCAST-69
-        return input.excess > 0 ? this.close(input.from) : undefined
+        return this.limitBacklog(input.from, input.bytes)
+      case 'DROP':
+        return this.close(input.from, 'told to')
       case 'PROGRESS':
         return
       case 'ACKEPOCH':
-        return this.receive(input)
+        return this.receive(withSnapshotIfTooLong(this.setup, this.context, input))
       case 'ACK':
-        return this.acknowledge(input.from, input.zxid)
+        return this.acknowledge(input)
       case 'REQUEST':
       case 'SYNC':
       case 'REVALIDATE':
@@ -140,12 +199,17 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
       case 'CLIENT':
       case 'RECONFIG':
         return this.propose(input)
+      case 'MISUSE':
+        return void this.trace.reports.push('RangeError')
       case 'LOG_ALL':
         while (this.step({ type: 'LOG' }));
         return
       case 'DISK_ERROR':
+        this.facts.push('the disk is broken')
         // BROADCAST-66: the machine has no step for it if no transaction is lost.
         return void (this.step(input) || this.step({ type: 'GIVE_UP' }))
+      case 'GIVE_UP':
+        return this.leave('told to')
       case 'RETIRE':
         this.isRetiring = true
         return this.leaveIfDue()
@@ -157,66 +221,81 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     }
   }
 
-  /** BROADCAST-67 */
   private receive(event: LeaderEvent & { readonly from: Sid }): void {
-    if (!this.step(event)) this.close(event.from)
+    if (!this.step(event)) this.refuse(event)
   }
 
-  private acknowledge(from: Sid, zxid: Zxid): void {
-    const stage = this.stageOf(from) ?? ''
-    const last = this.ackedBy(from)
-    // BROADCAST-52: acknowledgements come in order.
-    if (zxid > last + 1) return this.close(from)
-    if (stage === 'uptodate' && zxid > last) this.connections.set(from, zxid)
-    // BROADCAST-38, BROADCAST-57: from NEWLEADER on, a repeated or late acknowledgement is ignored.
-    const isIgnored = zxid <= last && ['newLeader', 'acked', 'uptodate'].includes(stage)
-    if (!this.step({ type: 'ACK', from, zxid }) && !isIgnored) this.close(from)
+  private acknowledge(ack: On<'ACK'>): void {
+    const { links, context } = this
+    if (skipsProposal(links, context, ack)) return this.refuse(ack)
+    this.meters.set(ack.from, { ...this.meters.get(ack.from)!, logged: ack.zxid })
+    this.links = recordAck(links, context, ack)
+    if (!this.step(ack) && !isIgnoredAck(links, context, ack)) this.refuse(ack)
   }
 
-  /** BROADCAST-49, BROADCAST-59: a learner has no clients, and gets no PING, before UPTODATE. */
   private serve(event: LeaderEvent & { readonly from: Sid }): void {
     const { type, from } = event
-    if (this.stageOf(from) !== 'uptodate') return this.close(from)
+    if (!servesClients(this.context, from)) return this.refuse(event)
     if (type === 'REQUEST') return this.propose(event)
     this.receive(event)
     if (type === 'SYNC') this.sync(from)
-    else if (type === 'REVALIDATE') this.trace.sends.push({ to: from, packet: { type } })
+    else if (type === 'REVALIDATE') this.send(from, { type })
     else this.trace.reports.push(`sessions of ${from}`)
   }
 
   private propose(event: LeaderEvent): void {
-    // ENSEMBLE-61
     if (this.isRetiring) return
+    const isUsedUp = this.value === 'broadcast' && isCounterUsedUp(this.context)
+    if (isUsedUp) this.facts.push(`epoch ${this.context.epoch} has used all its zxids`)
     // BROADCAST-51: the machine refuses a reconfiguration that finds no zxid, and the leader leaves as at any other write.
-    if (!this.step(event) && isCounterUsedUp(this.context)) this.step({ type: 'GIVE_UP' })
+    if (!this.step(event) && isUsedUp) this.step({ type: 'GIVE_UP' })
   }
 
-  /** ANSWERS-21 */
   private sync(from: Sid): void {
-    this.syncs = [...this.syncs, { from, zxid: awaitedBySync(this.context) }]
+    this.links = addSync(this.links, this.context, from)
     this.answerSyncs(from, this.context.lastCommitted)
   }
 
   private answerSyncs(to: Sid, committed: Zxid): void {
-    const due = this.syncs.filter(({ from, zxid }) => from === to && zxid <= committed)
-    this.syncs = this.syncs.filter((sync) => !due.includes(sync))
-    if (to === own) this.trace.reports.push(...due.map(() => 'synced'))
-    else this.trace.sends.push(...due.map(() => ({ to, packet: { type: 'SYNC' } as const })))
+    const [links, count] = answerSyncs(this.links, to, committed)
+    this.links = links
+    for (let left = count; left > 0; left--)
+      if (to === own) this.trace.reports.push('synced')
+      else this.send(to, { type: 'SYNC' })
+  }
+
+  private limitBacklog(sid: Sid, bytes: number): void {
+    if (bytes > this.maxBacklogOf(sid) && !isAwaited(this.setup, this.context, this.timers, sid))
+      this.close(sid, `${bytes} bytes`)
   }
 
   /** BROADCAST-59, BROADCAST-62, RECONFIGURATION-35 */
   private halfTick(): void {
     this.timers = passHalfTick(this.timers)
-    for (const sid of learnersToDrop(this.timers, this.context, limits)) this.close(sid)
+    for (const sid of learnersToDrop(this.timers, this.context, limits))
+      this.close(sid, silenceFact(this.context, sid))
+    this.reportLag()
     const { timers, context } = this
     if (mustStopLeading(timers, this, limits) || shouldStopLeading(timers, context, earlierVoterTicks))
-      return void this.step({ type: 'GIVE_UP' })
-    for (const to of learnersToPing(context))
-      this.trace.sends.push({ to, packet: { type: 'PING', zxid: context.lastProposed } })
+      return this.leave(lostQuorumFact(context, this.value))
+    for (const to of learnersToPing(context)) this.send(to, { type: 'PING', zxid: context.lastProposed })
+  }
+
+  private reportLag(): void {
+    const { context, timers } = this
+    this.proposed = [...this.proposed, context.lastProposed]
+    for (const [sid, before] of this.meters) {
+      if (!servesClients(context, sid)) continue
+      const meter = meterLag(before, sid, context, timers, this.proposed)
+      this.meters.set(sid, meter)
+      const isBehind = meter.behindAt !== undefined
+      if (isBehind !== (before.behindAt !== undefined)) this.trace.reports.push(`${sid} lags: ${isBehind}`)
+    }
   }
 
   private connect(sid: Sid): void {
-    this.connections.set(sid, 0)
+    this.links = openConnection(this.links, sid)
+    this.meters.set(sid, newMeter)
     this.hear(sid)
   }
 
@@ -224,15 +303,30 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     if (this.connections.has(sid)) this.timers = hearLearner(this.timers, sid)
   }
 
-  private close(from: Sid): void {
+  private send(to: Sid, packet: LeaderTrace['sends'][number]['packet']): void {
+    this.trace.sends.push({ to, packet })
+    this.meters.set(to, meterPacket(this.meters.get(to)!, packet))
+  }
+
+  /** BROADCAST-67 */
+  private refuse(event: LeaderEvent & { readonly from: Sid }): void {
+    this.close(event.from, unexpectedFact(this.context, event))
+  }
+
+  private close(from: Sid, fact: Fact): void {
+    this.facts.push(fact)
     this.trace.closes.push(from)
     this.step({ type: 'CLOSED', from })
   }
 
-  /** RECONFIGURATION-31, ENSEMBLE-61 */
+  private leave(fact: Fact): void {
+    this.facts.push(fact)
+    this.step({ type: 'GIVE_UP' })
+  }
+
   private leaveIfDue(): void {
-    const isDone = this.value !== 'broadcast' || this.context.outstanding.length === 0
-    if (!mayCommit(this.context) || (this.isRetiring && isDone)) this.step({ type: 'GIVE_UP' })
+    if (this.value !== 'left' && mustHandOver(this, this.isRetiring))
+      this.leave(this.successors.length > 0 ? /makes server \d the leader/ : 'retires')
   }
 
   private spec(): SpecLeader {
@@ -244,35 +338,60 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
 
   /** @returns whether the machine has a transition for the event */
   private step(event: LeaderEvent): boolean {
-    const { context: before, trace } = this
+    const { context: before, value } = this
     const spec = this.spec()
     const turn = spec.take(event)
     if (turn === null) return false
     this.timers = restartTimers(this.timers, this, spec)
     this.value = spec.value
     this.context = spec.context
-    for (const { to, packet } of turn.sends) {
+    const surplus = findSurplusSnapshots(this.setup, before, this.context, this.links)
+    this.sendAll(
+      turn.sends.filter(({ to }) => !surplus.includes(to)),
+      before,
+    )
+    this.report(turn.notes)
+    const closes = this.value === 'left' ? [...this.connections.keys()] : turn.closes
+    if (this.value !== 'left' && closes.length > 0) this.facts.push(refusalFact(event, value))
+    this.trace.closes.push(...closes)
+    for (const sid of event.type === 'CLOSED' ? [event.from] : closes) {
+      this.links = endConnection(this.links, sid)
+      this.timers = forgetLearner(this.timers, sid)
+      this.meters.delete(sid)
+    }
+    for (const sid of surplus) this.close(sid, 'maxConcurrentSnapSyncs')
+    this.limitQueues(before)
+    this.leaveIfDue()
+    return true
+  }
+
+  private limitQueues(before: LeaderContext): void {
+    for (const { sid, queue } of this.context.learners) {
+      const earlier = learnerOf(before, sid)
+      const hasGrown = earlier !== undefined && isForwarded(earlier) && queue.length > earlier.queue.length
+      if (hasGrown && this.connections.has(sid)) this.limitBacklog(sid, countBytes(queue))
+    }
+  }
+
+  private sendAll(sends: LeaderTurn['sends'], before: LeaderContext): void {
+    for (const { to, packet } of sends) {
       // SNAP was sent when the snapshot began.
-      if (packet.type !== 'SNAP' || !learnerOf(before, to)?.snapshot) trace.sends.push({ to, packet })
+      if (packet.type === 'SNAP' && learnerOf(before, to)?.snapshot) continue
+      this.send(to, packet)
+      if (/^(DIFF|TRUNC|SNAP)/.test(packet.type))
+        this.facts.push(`${packet.type} for ${to}, which votes: ${isVotingFollower(this.context, to)}`)
       if (/^(COMMIT|INFORM)/.test(packet.type))
         this.answerSyncs(to, 'txn' in packet ? packet.txn.zxid : (packet as { zxid: Zxid }).zxid)
     }
-    for (const note of turn.notes) {
-      if (note.type === 'established') trace.reports.push(`established ${note.epoch}`)
-      if (note.type === 'activated') this.successors = note.successors
+  }
+
+  private report(notes: LeaderTurn['notes']): void {
+    for (const note of notes) {
+      if (note.type === 'established') this.trace.reports.push(`established ${note.epoch}`)
+      if (note.type === 'activated') this.successors = findBestSuccessors(note.successors, this.links)
       if (note.type !== 'committed') continue
-      trace.reports.push(note.txn)
+      this.trace.reports.push(note.txn)
       this.answerSyncs(own, note.txn.zxid)
     }
-    const closes = this.value === 'left' ? [...this.connections.keys()] : turn.closes
-    trace.closes.push(...closes)
-    for (const sid of event.type === 'CLOSED' ? [event.from] : closes) {
-      this.connections.delete(sid)
-      this.timers = forgetLearner(this.timers, sid)
-      // ANSWERS-22
-      this.syncs = this.syncs.filter(({ from }) => from !== sid)
-    }
-    if (this.value !== 'left') this.leaveIfDue()
-    return true
   }
 }

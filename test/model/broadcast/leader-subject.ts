@@ -1,19 +1,10 @@
 /** The server's leader in the model test: it takes the model's inputs, and reports its effects in the spec's terms. */
-import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
-import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
-import {
-  activate,
-  decidingOn,
-  isChanging,
-  proposedBy,
-  see,
-  seenBy,
-  willVote,
-} from '../../../spec/broadcast/members.js'
+import assert from 'node:assert/strict'
+import { activate, proposedBy, see, seenBy, willVote } from '../../../spec/broadcast/members.js'
+import { ErrorCode, OpCode } from '../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../../../src/core/broadcast/effect-loop.js'
 import type { LeaderEffect, Received } from '../../../src/core/broadcast/leader-effects.js'
 import { LeaderCore } from '../../../src/core/broadcast/leader-core.js'
-import type { Quorums } from '../../../src/core/broadcast/quorums.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { counterOf, lastEpoch, makeZxid } from '../../../src/core/tree/zxid.js'
 import { learnerPacket, readLearnerMessage } from '../../../src/core/wire/peer/learner-message-bytes.js'
@@ -28,36 +19,41 @@ import {
   parseMembers,
   transaction,
 } from '../../core/broadcast/transactions.js'
-import type { Subject } from './comparison.js'
+import { choose, type Subject } from './comparison.js'
 import { limits, observeMemory, tickTimes } from './disks.js'
-import { emptyTrace, type LeaderInput, type LeaderSetup, sortTrace } from './leader-inputs.js'
+import {
+  emptyTrace,
+  isTooLong,
+  type LeaderInput,
+  type LeaderSetup,
+  sortTrace,
+  transactionSize,
+  waitLimit,
+} from './leader-inputs.js'
+import { Membership } from './membership.js'
 import { toLeaderPacket } from './packets.js'
 
-const backlogLimit = 1_000_000
 const flawed = {
   'own sid': { sid: 1n },
   'old protocol': { protocolVersion: 0xffff },
   'later configuration': { configVersion: makeZxid(1000) },
   'last epoch': { acceptedEpoch: lastEpoch },
+  'negative epoch': { acceptedEpoch: -2 },
   repeated: {},
 }
 
-/** The configuration is the host's business, so the spec's functions keep it here. */
-class Membership implements Quorums {
-  constructor(public ensemble: Ensemble) {}
-
-  isVoter(sid: bigint): boolean {
-    return willVote(this.ensemble, Number(sid))
-  }
-
-  isQuorum(sids: ReadonlySet<bigint>, zxid?: bigint): boolean {
-    const deciding = zxid === undefined ? this.ensemble : decidingOn(this.ensemble, Number(zxid))
-    return isQuorum(deciding, [...sids].map(Number))
-  }
-
-  get active(): Quorums | undefined {
-    return isChanging(this.ensemble) ? new Membership({ ...this.ensemble, pending: null }) : undefined
-  }
+/** Some writes resemble a reconfig: they have data, or are a reconfig that has failed or lacks its text. */
+function buildWrite(zxid: bigint, number: number): Transaction {
+  const { header, txn } = transaction(zxid, number)
+  const asReconfig = { ...header, type: OpCode.reconfig }
+  return choose<Transaction>(
+    [
+      { header, txn: { op: 'setData', path: '/a', data: Buffer.from('data'), version: 1 } },
+      { header: asReconfig, txn: { op: 'error', err: ErrorCode.BadVersion } },
+      { header: asReconfig, txn },
+    ],
+    number,
+  )
 }
 
 export class LeaderSubject implements Subject<LeaderInput> {
@@ -72,7 +68,11 @@ export class LeaderSubject implements Subject<LeaderInput> {
   /** Connections that neither side has ended. */
   private readonly open = new Set<number>()
   private readonly bytes = new QuorumPacketStream(1024)
-  private readonly whys: string[] = []
+  /** What the last input has logged. */
+  private log: string[] = []
+  private ends = 0
+  /** The state according to the effects STEPPED. */
+  private traced = 'elected'
   private trace = emptyTrace()
   private nextLeader: bigint | undefined
   /** The epoch that is being written. */
@@ -81,7 +81,7 @@ export class LeaderSubject implements Subject<LeaderInput> {
   private now = 0
 
   constructor(private readonly setup: LeaderSetup) {
-    const { ensemble, disk } = setup
+    const { ensemble, disk, backlogLimit, maxSnapshots, stallTimeout, isTraced } = setup
     const members = (this.members = new Membership(ensemble))
     this.server = new MemoryServer(disk, ensemble.committedLogLimit)
     this.history = [...this.server.disk.log]
@@ -91,7 +91,9 @@ export class LeaderSubject implements Subject<LeaderInput> {
       sid: 1n,
       quorums: members,
       backlogLimit,
-      forceSnapSync: ensemble.forceSnapSync,
+      ...(maxSnapshots !== undefined && { maxSnapshots }),
+      ...(stallTimeout !== undefined && { stallTimeout }),
+      ...(ensemble.forceSnapSync && { forceSnapSync: true }),
       counterLimit: BigInt(ensemble.counterLimit),
       config: ensemble.version === undefined ? null : () => formatMembers(seenBy(members.ensemble)!),
       get configVersion() {
@@ -102,8 +104,12 @@ export class LeaderSubject implements Subject<LeaderInput> {
       },
     }
     this.leader = new LeaderCore(options, {
-      logFrom: (zxid, before) => this.logFrom(zxid, before),
-      sizeOf: () => 100,
+      ...(setup.olderLog !== 'none' && { logFrom: (zxid, before) => this.logFrom(zxid, before) }),
+      ...(setup.tooLongCounter !== undefined && {
+        fitsPacket: ({ header }) => !isTooLong(setup, Number(header.zxid)),
+      }),
+      sizeOf: () => transactionSize,
+      isTraced,
       canLead: (sid, text) => willVote(activate(members.ensemble, parseMembers(text)), Number(sid)),
     })
     this.loop.run(() => this.leader.tick(0))
@@ -111,38 +117,71 @@ export class LeaderSubject implements Subject<LeaderInput> {
 
   feed(input: LeaderInput): void {
     this.trace = emptyTrace()
+    this.log = []
     this.loop.run(() => this.step(input))
   }
 
   effects(): object {
-    return { trace: this.trace, disk: this.server.diskNow(), ends: this.whys.length }
+    return { trace: this.trace, disk: this.server.diskNow(), ends: this.ends }
   }
 
   observe(): object {
     const { leader, nextLeader } = this
     const { version, pending } = this.members.ensemble
-    const { learners, followers, withoutVote, observers } = leader.census
-    const roster = {
-      learners: leader.learners
-        .toSorted((a, b) => Number(a.sid - b.sid))
-        .map(({ sid, isFollower, isServing }) => [Number(sid), isFollower, isServing]),
-      upToDate: [...leader.upToDate].map(Number).sort((a, b) => a - b),
-      census: { learners, followers, withoutVote, observers },
-      mayWrite: this.writing !== undefined,
-    }
-    // BROADCAST-67
-    if (this.whys.some((why) => !why)) throw new Error('a connection or the role has ended without a reason')
     return {
       trace: sortTrace(this.trace),
-      state: leader.state,
+      log: this.log,
+      state: this.setup.isTraced ? this.traced : leader.state,
       epoch: leader.epoch,
-      lastProposed: Number(leader.lastProposed),
-      roster: leader.state === 'left' ? null : roster,
+      zxids: [leader.lastProposed, leader.lastCommitted].map(Number),
+      roster: leader.hasLeft ? this.probeAfterLeaving() : this.listRoster(),
       nextLeader: nextLeader === undefined ? undefined : Number(nextLeader),
       members: [version, pending?.version],
       disk: this.server.diskNow(),
       ...observeMemory(this.server),
     }
+  }
+
+  private listRoster(): object {
+    const { leader } = this
+    const { learners, followers, withoutVote, observers } = leader.census
+    this.probeEndedConnection()
+    return {
+      learners: leader.learners
+        .toSorted((a, b) => Number(a.sid - b.sid))
+        .map(({ id, sid, isFollower, isServing, logged, dropsLog }) => {
+          const memory = dropsLog ? [leader.keptBy(id), leader.waitsFor(id, waitLimit, waitLimit)] : null
+          const isAwaited = leader.waitsFor(id, waitLimit + 1, waitLimit)
+          return [Number(sid), isFollower, isServing, Number(logged), leader.queuedFor(id), isAwaited, memory]
+        }),
+      upToDate: [...leader.upToDate].map(Number).sort((a, b) => a - b),
+      census: { learners, followers, withoutVote, observers },
+      mayWrite: this.writing !== undefined,
+    }
+  }
+
+  /** A host may still ask about a connection that has ended. No connection has the id 0. */
+  private probeEndedConnection(): void {
+    const { leader } = this
+    leader.progress(0)
+    const found = [
+      leader.keptBy(0),
+      leader.queuedFor(0),
+      leader.waitsFor(0, 1, 0),
+      leader.backlog(0, Infinity).length,
+    ]
+    assert.ok(!found.some(Boolean), 'an ended connection has no bytes and no effects')
+  }
+
+  /** @returns the effects of late events */
+  private probeAfterLeaving(): readonly string[] {
+    const { leader, sids } = this
+    return [
+      ...leader.connected(sids.length),
+      ...sids.flatMap((_, id) => leader.received(id, info(2, 0))),
+      ...tickTimes(this.now, { type: 'TIME', halfTicks: 2 }).flatMap((now) => leader.tick(now)),
+      ...leader.step({ type: 'GIVE_UP', why: 'again' }),
+    ].map(({ type }) => type)
   }
 
   private step(input: LeaderInput): readonly LeaderEffect[] | void {
@@ -187,11 +226,15 @@ export class LeaderSubject implements Subject<LeaderInput> {
       case 'PROGRESS':
         return leader.progress(id)
       case 'BACKLOG':
-        return leader.backlog(id, backlogLimit + input.excess)
+        return leader.backlog(id, input.bytes)
+      case 'DROP':
+        return leader.drop(id, 'told to')
+      case 'MISUSE':
+        return this.misuse(input.event)
       case 'OWN_SYNC':
         return leader.sync()
       case 'CLIENT':
-        return leader.step({ type: 'PROPOSE', build: (zxid) => transaction(zxid, input.request) })
+        return leader.step({ type: 'PROPOSE', build: (zxid) => buildWrite(zxid, input.request) })
       case 'RECONFIG': {
         const build = (zxid: bigint) => {
           const txn = { zxid: Number(zxid), request: input.request, members: input.members }
@@ -216,10 +259,18 @@ export class LeaderSubject implements Subject<LeaderInput> {
       case 'GIVE_UP':
         return leader.step({ type: 'GIVE_UP', why: 'told to' })
       case 'RETIRE':
-        return leader.retire('told to')
+        return leader.retire('retires')
       case 'TIME':
-        for (const now of tickTimes(this.now, input.halfTicks))
-          this.loop.run(() => leader.tick((this.now = now)))
+        for (const now of tickTimes(this.now, input)) this.loop.run(() => leader.tick((this.now = now)))
+    }
+  }
+
+  private misuse(type: 'LOGGED' | 'PROPOSE'): void {
+    const zxid = this.leader.lastProposed + 1n
+    try {
+      this.leader.step({ type, zxid, build: () => transaction(zxid + 1n, 0) })
+    } catch (error) {
+      this.trace.reports.push((error as Error).name)
     }
   }
 
@@ -256,6 +307,7 @@ export class LeaderSubject implements Subject<LeaderInput> {
       case 'ESTABLISHED':
         server.lastZxid = makeZxid(effect.epoch, 0n)
         members.ensemble = activate(members.ensemble, members.ensemble.pending ?? undefined)
+        if (members.ensemble.previous) members.ensemble = { ...members.ensemble, previous: [] } // HISTORY-30b
         return void trace.reports.push(`established ${effect.epoch}`)
       case 'SYNCED':
         return void trace.reports.push('synced')
@@ -263,14 +315,28 @@ export class LeaderSubject implements Subject<LeaderInput> {
         return this.loop.run(() => this.answer(effect.from, effect.message))
       case 'CLOSE':
         this.open.delete(effect.to)
-        this.whys.push(effect.why)
+        this.logEnd(effect.why)
         return void trace.closes.push(this.sids[effect.to]!)
       case 'LEFT':
-        this.whys.push(effect.leaving.why)
+        this.logEnd(effect.leaving.why)
         this.nextLeader = effect.leaving.nextLeader
         return server.leave(effect.leaving.database, this.isLogLost)
-      default: // The other effects are for the log.
+      case 'SYNCHRONIZES':
+        return void this.log.push(
+          `${effect.by.type} for ${effect.learner.sid}, which votes: ${effect.learner.isVoter}`,
+        )
+      case 'LAGGED':
+        return void trace.reports.push(`${effect.sid} lags: ${effect.isBehind}`)
+      case 'STEPPED':
+        assert.ok(this.setup.isTraced && effect.before === this.traced, `a step from ${effect.before}`)
+        this.traced = effect.after
     }
+  }
+
+  /** Lists of servers are sorted, because their order is free. */
+  private logEnd(why: string): void {
+    this.ends++
+    this.log.push(why.replace(/\d(, \d)+/g, (list) => list.split(', ').sort().join(', ')))
   }
 
   private answer(id: number, message: Received): readonly LeaderEffect[] | void {
@@ -281,6 +347,7 @@ export class LeaderSubject implements Subject<LeaderInput> {
   }
 
   private send(id: number, message: LeaderMessage): void {
+    if (message.type === 'UPTODATE') assert.equal(message.zxid, -1n)
     if (!this.open.has(id)) throw new Error(`${message.type} on connection ${id}, which has ended`)
     this.trace.sends.push({ to: this.sids[id]!, packet: toLeaderPacket(message) })
   }
@@ -288,9 +355,10 @@ export class LeaderSubject implements Subject<LeaderInput> {
   private logFrom(zxid: bigint, before: bigint): readonly Transaction[] {
     const { olderLog } = this.setup
     const from = this.history.findLastIndex(({ header }) => header.zxid <= zxid)
-    if (olderLog === 'none' || from === -1) return []
+    if (from === -1) return []
     const older = this.history.slice(from).filter(({ header }) => header.zxid < before)
     if (olderLog === 'intact') return older
+    if (olderLog === 'too short') return older.slice(1)
     // Zxids don't reveal a hole at the end of an epoch, so a host must not offer such a log.
     return counterOf(before) === 1n ? [] : older.slice(0, -1)
   }

@@ -4,7 +4,7 @@ import { isObserver } from '../../../spec/broadcast/follower-actions.js'
 import { activeOf, proposedBy } from '../../../spec/broadcast/members.js'
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../../spec/broadcast/zxid.js'
 import { choose, type Role } from './comparison.js'
-import { limits, txnAt } from './disks.js'
+import { limits, pause, txnAt } from './disks.js'
 import { leader as from, type LearnerInput, LearnerModel, type LearnerSetup } from './learner-model.js'
 import { LearnerSubject } from './learner-subject.js'
 
@@ -72,11 +72,17 @@ const moves = {
       pick,
     ),
   }),
+  pause: () => pause,
   leaderInfo: ({ context: { disk } }, pick) => ({
     type: 'LEADERINFO',
     from,
     epoch: Math.max(1, disk.acceptedEpoch + choose([1, 0, -1, 3], pick)),
   }),
+  oldLeaderInfo: ({ value, context: { disk } }, pick) =>
+    only(value.endsWith('awaitingLeaderInfo'), {
+      type: 'OLD_LEADERINFO',
+      epoch: disk.acceptedEpoch + (pick % 2),
+    }),
   diff: (model) => ({ type: 'DIFF', from, zxid: lastReceived(model) }),
   trunc: ({ context: { disk, epoch, database } }, pick) => {
     const known = [disk.snapshot.zxid, ...disk.log.map(({ zxid }) => zxid)]
@@ -98,6 +104,7 @@ const moves = {
     const later = counterOf(zxid) === 1 || pick % 3 === 2 ? [txnAt(makeZxid(epoch, 1))] : []
     return { type: 'SNAP', from, zxid, txns: [...earlier, ...later] }
   },
+  emptySnap: () => ({ type: 'SNAP', from, zxid: 0, txns: [] }),
   propose: (model, pick) => ({ type: 'PROPOSAL', from, txn: nextTxn(model, pick) }),
   inform: (model, pick) => ({ type: 'INFORM', from, txn: nextTxn(model, pick) }),
   /** BROADCAST-67c: a zxid that no leader of this epoch has. */

@@ -16,8 +16,10 @@ import {
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { counterOf } from '../../../spec/broadcast/zxid.js'
 import { compilePure } from '../../../src/core/machine/compile-pure.js'
-import type { Model } from './comparison.js'
-import { limits, loadStore } from './disks.js'
+import { weigh } from '../../../src/core/tree/txn-size.js'
+import { concrete } from '../../core/broadcast/transactions.js'
+import { type Fact, type Model, requireFacts } from './comparison.js'
+import { formatZxid, limits, loadStore, type Time } from './disks.js'
 
 export interface LearnerSetup {
   readonly ensemble: Ensemble
@@ -29,7 +31,9 @@ export type LearnerInput =
   | FollowerEvent
   /** One sync covers all waiting transactions. */
   | { readonly type: 'LOG_ALL' }
-  | { readonly type: 'TIME'; readonly halfTicks: number }
+  | Time
+  /** A LEADERINFO with a protocol version before 0x10000. */
+  | { readonly type: 'OLD_LEADERINFO'; readonly epoch: number }
 
 /** The effects of one input. */
 interface LearnerTrace {
@@ -58,6 +62,8 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
   private silence = 0
   private nextLeader: number | undefined
   private trace = emptyTrace()
+  /** BROADCAST-67: what our learner's log must state when it leaves. */
+  private facts: Fact[] = []
 
   constructor({ ensemble, disk, startsOver }: LearnerSetup) {
     this.context = followerOf(loadStore(own, ensemble, disk, startsOver), leader)
@@ -77,22 +83,29 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     const next = Object.assign(Object.create(LearnerModel.prototype) as LearnerModel, this)
     next.inputs = [...this.inputs, input]
     next.trace = emptyTrace()
+    next.facts = []
     next.take(input)
     while (next.unread.length > 0 && !next.isBusy && next.value !== 'left') next.readOldest()
     return next
   }
 
-  expected(): object {
+  expected({ log }: { readonly log: readonly string[] }): object {
     const { context, value } = this
     const { ensemble } = context
+    const kept = [...context.notLogged, ...context.pending]
     return {
       trace: this.trace,
+      log: requireFacts(log, this.facts),
+      keptBytes: value === 'left' ? null : kept.reduce((sum, txn) => sum + weigh(concrete(txn)), 0),
       state: this.isReceiving ? 'synchronization.receivingSnapshot' : value,
       isBusy: this.isBusy,
       leaving: value === 'left' ? { startsOver: context.startsOver, nextLeader: this.nextLeader } : null,
       active: ensemble.version,
       // RECONFIGURATION-22: a follower must have stored the members when it can acknowledge them.
-      pending: value === 'broadcast' && !isObserver(context) ? ensemble.pending?.version : undefined,
+      pending:
+        /broadcast|awaitingUptodate/.test(value) && !isObserver(context)
+          ? ensemble.pending?.version
+          : undefined,
       disk: context.disk,
       // The machine appends the committed transactions of a DIFF in one step.
       toLog:
@@ -113,10 +126,16 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
       case 'TIME':
         for (let passed = 0; passed < input.halfTicks && this.value !== 'left'; passed++) this.halfTick()
         return
+      case 'OLD_LEADERINFO':
+        this.facts.push(`epoch ${input.epoch} with protocol version 0xffff`)
+        return this.leave()
       // BROADCAST-66: the machine has no step for a disk error that loses no transaction.
       case 'DISK_ERROR':
       case 'GIVE_UP':
       case 'CLOSED':
+        this.facts.push(
+          { DISK_ERROR: 'the disk is broken', GIVE_UP: 'told to', CLOSED: 'closed$' }[input.type],
+        )
         return this.step(input) ? undefined : this.leave(input.type !== 'CLOSED')
       default:
         if (!('from' in input)) return void this.step(input)
@@ -130,6 +149,7 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     else this.step({ type: 'WRITE' })
     // BROADCAST-41: the log ends before the zxid of TRUNC.
     if (this.context.database.lastProcessed >= truncateTo || counterOf(truncateTo) === 0) return
+    this.facts.push(`truncate the log to ${formatZxid(truncateTo)}`)
     this.leave()
     this.context = { ...this.context, startsOver: true }
   }
@@ -139,9 +159,11 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     this.unread = this.unread.slice(1)
     this.silence = 0
     // BROADCAST-67: the server refuses all that it may. The machine itself refuses negative zxids.
-    if (!isSafe(this.context, packet) && !('zxid' in packet && packet.zxid < 0)) return this.leave()
+    if (!isSafe(this.context, packet) && !('zxid' in packet && packet.zxid < 0)) return this.refuse(packet)
     if (isForOtherRole(this.context, packet, this.value === 'broadcast') || !this.step(packet))
-      return this.leave()
+      return this.refuse(packet)
+    if (packet.type === 'LEADERINFO' && this.value === 'left')
+      this.facts.push(`proposes epoch ${packet.epoch} `)
     if (packet.type === 'SNAP') this.isReceiving = true
     if (packet.type === 'SYNC' || packet.type === 'REVALIDATE') this.trace.reports.push(packet.type)
     if (packet.type === 'UPTODATE' && this.value === 'broadcast')
@@ -153,7 +175,21 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
   /** BROADCAST-60 */
   private halfTick(): void {
     this.silence = countSilence(this.silence, this.isBusy && !this.isReceiving)
-    if (mustLeaveLeader(this.value, this.silence, limits)) this.leave()
+    if (!mustLeaveLeader(this.value, this.silence, limits)) return
+    this.facts.push(`for ${this.silence / 2} ticks`)
+    this.leave()
+  }
+
+  private refuse(packet: FollowerEvent): void {
+    const due = this.uncommitted[0]?.zxid
+    const commit = due === undefined ? 'no commit' : `next commit is ${formatZxid(due)}`
+    const isEarly = packet.type === 'LEADERINFO' && this.value === 'elected'
+    this.facts.push(
+      isEarly
+        ? `epoch ${packet.epoch} `
+        : `${describe(packet)} from the leader in ${this.value}: .*${commit}`,
+    )
+    this.leave()
   }
 
   private leave(closes = true): void {
@@ -174,4 +210,12 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     this.trace.closes += step.context.closes.length
     return true
   }
+}
+
+function describe(packet: FollowerEvent): string {
+  if ('txn' in packet) return `${packet.type} ${formatZxid(packet.txn.zxid)}`
+  if ('zxid' in packet) return `${packet.type} ${formatZxid(packet.zxid)}`
+  if ('epoch' in packet) return `${packet.type} of epoch ${packet.epoch}`
+  // On the wire, PING and UPTODATE have a zxid.
+  return /PING|UPTODATE/.test(packet.type) ? `${packet.type} \\S+` : packet.type
 }

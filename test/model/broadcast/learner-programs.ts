@@ -68,6 +68,7 @@ const counts: Partial<Record<Name, number>> = {
   stop: 3,
   wait: 4,
   leaderInfo: 3,
+  oldLeaderInfo: 2,
   trunc: 4,
   snap: 3,
   propose: 4,

@@ -1,4 +1,5 @@
 /** The server's learner in the model test: it takes the model's inputs, and reports its effects in the spec's terms. */
+import assert from 'node:assert/strict'
 import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, isVoter, see } from '../../../spec/broadcast/members.js'
 import type { LearnerEffect } from '../../../src/core/broadcast/learner-effects.js'
@@ -25,7 +26,10 @@ export class LearnerSubject implements Subject<LearnerInput> {
   /** The contents of the snapshots that have arrived and are not read yet. */
   private readonly snapshots: (readonly Txn[])[] = []
   private trace = emptyTrace()
-  private readonly whys: string[] = []
+  /** The reasons for which the connection and the role have ended. */
+  private readonly log: string[] = []
+  /** The state according to the effects STEPPED. */
+  private traced = 'elected'
   private leaving: LearnerLeaving | undefined
   /** Completes the write that is under way, apart from the log's, and returns its report. */
   private finishWrite: (() => LearnerEvent) | undefined
@@ -62,20 +66,30 @@ export class LearnerSubject implements Subject<LearnerInput> {
 
   observe(): object {
     const { learner, leaving, members } = this
-    // BROADCAST-67
-    if (this.whys.some((why) => !why))
-      throw new Error('the connection or the role has ended without a reason')
+    this.probeLateEvents()
     const nextLeader = leaving?.nextLeader === undefined ? undefined : Number(leaving.nextLeader)
     return {
       trace: this.trace,
-      state: learner.state,
+      log: this.log,
+      keptBytes: learner.hasLeft ? null : learner.keptBytes,
+      state: this.traced,
       isBusy: !learner.isReading,
       leaving: leaving === undefined ? null : { startsOver: leaving.startsOver, nextLeader },
       active: members.version,
-      pending: learner.isServing && !this.isObserver ? members.pending?.version : undefined,
+      pending:
+        /broadcast|awaitingUptodate/.test(learner.state) && !this.isObserver
+          ? members.pending?.version
+          : undefined,
       disk: this.server.diskNow(),
       ...observeMemory(this.server),
     }
+  }
+
+  private probeLateEvents(): void {
+    const { learner } = this
+    if (!learner.isReading) assert.throws(() => learner.received({ type: 'SYNC' }), /takes no SYNC/)
+    if (learner.hasLeft)
+      assert.equal(learner.step({ type: 'CLOSED' }).length + learner.tick(Infinity).length, 0)
   }
 
   private take(input: LearnerInput): void {
@@ -103,9 +117,11 @@ export class LearnerSubject implements Subject<LearnerInput> {
         while (server.toLog.length > 0) server.logOldest()
         return this.step({ type: 'LOGGED', zxid: server.lastLogged })
       case 'TIME':
-        for (this.now of tickTimes(this.now, input.halfTicks))
+        for (this.now of tickTimes(this.now, input))
           for (const effect of learner.tick(this.now)) this.perform(effect)
         return
+      case 'OLD_LEADERINFO':
+        return void this.unread.push({ type: 'LEADERINFO', epoch: input.epoch, protocolVersion: 0xffff })
       default:
         if (input.type === 'SNAP') this.snapshots.push(input.txns)
         this.unread.push(toLeaderMessage(input))
@@ -129,6 +145,7 @@ export class LearnerSubject implements Subject<LearnerInput> {
     const { server, trace } = this
     switch (effect.type) {
       case 'SEND':
+        if ('sid' in effect.message) assert.equal(effect.message.dropsLog, true)
         return void trace.sends.push(toLearnerPacket(effect.message))
       case 'ANSWER_PING':
         return void trace.sends.push({ type: 'PING' })
@@ -167,12 +184,14 @@ export class LearnerSubject implements Subject<LearnerInput> {
         return void trace.reports.push('REVALIDATE')
       case 'CLOSE':
         trace.closes++
-        return void this.whys.push(effect.why)
+        return void this.log.push(effect.why)
       case 'LEFT':
         this.leaving = effect.leaving
-        this.whys.push(effect.leaving.why)
+        this.log.push(effect.leaving.why)
         return server.leave(effect.leaving.database, this.isLogLost)
       case 'STEPPED':
+        // A nested step is reported before the one that has caused it.
+        if (this.traced !== 'left') this.traced = effect.after
     }
   }
 
