@@ -13,6 +13,7 @@ import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
 import { electionMachine } from '../../src/core/election/election-machine.js'
 import { peerStates } from '../../src/core/wire/peer/notification.js'
 import { runs } from '../support/runs.js'
+import { announcements, compareAddresses } from './election/announced-addresses.js'
 import {
   aimedProgram,
   anyProgram,
@@ -79,6 +80,13 @@ test.serial(
   async (t) => {
     await assertPrograms(portProgram, comparePort, { numRuns: runs(3000) })
     t.deepEqual([...peerStates], ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'])
+  },
+)
+
+test.serial(
+  'ELECTION-70, AUTHENTICATION-68: a server connects back to the right address, under the right names',
+  async (t) => {
+    await t.notThrowsAsync(fc.assert(fc.property(announcements, compareAddresses), { numRuns: runs(5000) }))
   },
 )
 

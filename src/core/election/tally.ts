@@ -6,7 +6,6 @@
  * round. It is also counted in a second map that ignores rounds ("outside"), so that a restarted server can join a running
  * ensemble. Apache calls the two maps `recvset` and `outofelection`.
  */
-import type { PeerState } from '../wire/peer/notification.js'
 import type { PeerNotification } from './election-event.js'
 import { isSameVote, type Vote } from './vote.js'
 
@@ -82,23 +81,14 @@ export class Tally {
   }
 }
 
-/** ELECTION-50: whether a voter in this state has a leader. */
-export function isSettled(state: PeerState): boolean {
-  return state === 'FOLLOWING' || state === 'LEADING'
-}
-
-/**
- * Returns the senders whose last notification satisfies `counts`. The notification `claim` is treated as its sender's last
- * notification.
- */
+/** ELECTION-50: returns the sender of `claim`, and the servers whose last notification satisfies `counts`. */
 function sendersOf(
   votes: Votes,
   claim: PeerNotification,
   counts: (notification: PeerNotification) => boolean,
 ): Set<bigint> {
-  const senders = new Set<bigint>()
-  for (const [sid, heard] of votes) if (sid !== claim.from && counts(heard)) senders.add(sid)
-  if (counts(claim)) senders.add(claim.from)
+  const senders = new Set([claim.from])
+  for (const [sid, heard] of votes) if (counts(heard)) senders.add(sid)
   return senders
 }
 

@@ -6,7 +6,7 @@
  * in the active configuration.
  *
  * `tally` holds two sets of votes. One is for this round. The other is for votes from "outside" the election, sent by servers
- * that already follow or lead (`isSettled`). Apache calls the two sets `recvset` and `outofelection`.
+ * that already follow or lead. Apache calls the two sets `recvset` and `outofelection`.
  */
 import { assert } from '../assert.js'
 import type { PeerState } from '../wire/peer/notification.js'
@@ -14,7 +14,7 @@ import type { ElectionEvent, PeerNotification } from './election-event.js'
 import type { ElectionOptions } from './election-options.js'
 import type { SentNotification } from './election-steps.js'
 import type { ElectionTimes } from './election-times.js'
-import { isSettled, Tally } from './tally.js'
+import { Tally } from './tally.js'
 import {
   type History,
   isGreater,
@@ -39,7 +39,7 @@ export class VoterState {
    * The voters that elected the leader and haven't switched to another candidate. The set only matters if that leader is
    * this server, and only until its epoch is established.
    */
-  readonly supporters = new Set<bigint>()
+  supporters = new Set<bigint>()
   /** The voters that sent a vote of this round (ELECTION-49). */
   readonly voted = new Set<bigint>()
   /** The vote for the previous leader, with which a looking server answers observers (ELECTION-62). */
@@ -127,7 +127,7 @@ export class VoterState {
    * is this server, it can confirm that itself. Any other leader must have sent a notification with the state LEADING.
    */
   isDecidedInRound({ heard }: NotificationEvent): boolean {
-    if (!isSettled(heard.state) || heard.round !== this.round) return false
+    if (heard.round !== this.round) return false
     const supporters = this.tally.supportersInRound(heard)
     if (!this.options.isObserver && isSameVote(this.vote!, heard.vote)) supporters.add(this.options.sid)
     return (
@@ -138,7 +138,6 @@ export class VoterState {
 
   /** ELECTION-54, RECONFIGURATION-44: whether a quorum already follows the sender's leader, in whatever round. */
   isDecidedOutside({ heard }: NotificationEvent): boolean {
-    if (!isSettled(heard.state)) return false
     const supporters = this.tally.supportersOutside(heard)
     if (!(this.options.isQuorumToJoin?.(supporters) ?? this.options.isQuorum(supporters))) return false
     return this.confirmsOwnLeadership(heard) ?? this.tally.hasLeaderOutside(heard)
@@ -176,6 +175,7 @@ export class VoterState {
     this.vote = first
     this.tally.clear()
     this.voted.clear()
+    this.supporters.clear()
     this.times.beginRound()
     this.sendToAll()
   }
@@ -277,9 +277,7 @@ export class VoterState {
 
   /** ELECTION-46: makes this server's current vote final, and remembers which voters share it. */
   settle(): void {
-    this.supporters.clear()
-    for (const sid of this.supportersOfProposal()) this.supporters.add(sid)
-    this.endRound()
+    this.supporters = this.supportersOfProposal()
   }
 
   noteDecision(): void {
@@ -288,17 +286,13 @@ export class VoterState {
 
   /** ELECTION-52, ELECTION-56: adopts the leader that a quorum has elected in this round. */
   followRound({ heard }: NotificationEvent): void {
-    this.supporters.clear()
     this.vote = heard.vote
-    this.endRound()
   }
 
   /** ELECTION-54, ELECTION-56: adopts the leader that a quorum follows already, and the round of its election. */
   followEstablished({ heard }: NotificationEvent): void {
-    this.supporters.clear()
     this.vote = heard.vote
     this.round = heard.round
-    this.endRound()
   }
 
   /**
@@ -316,9 +310,7 @@ export class VoterState {
   voteForNamed({ leader }: { readonly leader: bigint }): void {
     const { zxid, peerEpoch } = this.vote ?? this.history
     this.vote = { leader, zxid, peerEpoch }
-    this.supporters.clear()
-    for (const voter of this.options.voters) this.supporters.add(voter)
-    this.endRound()
+    this.supporters = new Set(this.options.voters)
   }
 
   /**
@@ -343,11 +335,6 @@ export class VoterState {
   private endangersCommitted({ state, vote, candidate }: PeerNotification): boolean {
     if (candidate !== 'lacksCommitted') return false
     return state !== 'LOOKING' || isGreater(vote, this.initialVote(this.history))
-  }
-
-  private endRound(): void {
-    this.previousVote = undefined
-    this.tally.clear()
   }
 
   private supportersOfProposal(): Set<bigint> {

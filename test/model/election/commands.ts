@@ -93,6 +93,7 @@ export const anyProgram: fc.Arbitrary<Program> = fc.record({
 
 /** Most servers have the same history, so that their votes meet. */
 const history = fc.oneof({ arbitrary: fc.constant(fresh), weight: 3 }, { arbitrary: anyHistory, weight: 1 })
+const ownHistory = fc.oneof({ arbitrary: history, weight: 7 }, { arbitrary: newcomer, weight: 1 })
 const round = fc.constantFrom(1, 1, 1, 2, 2, 3, 0)
 /** Times on both sides of the wait, of the first repetitions, and of ELECTION-63. */
 const time = fc.constantFrom(1, 19, 20, 100, 199, 200, 399, 400, 60_000).map(tick)
@@ -125,13 +126,11 @@ function blocksFor(sid: number, ensemble: Ensemble): fc.Arbitrary<readonly Comma
   const disturbWait = fc
     .tuple(agree, one)
     .map(([votes, news]) => [...votes, tick(100), news, tick(99), tick(1), tick(99), tick(1)])
-  const loseOthers = fc
-    .tuple(some, time, agree)
-    .map(([lost, pause, votes]) => [
-      ...lost.map((of): Command => ({ type: 'UNREACHABLE', sid: of })),
-      pause,
-      ...votes.slice(0, others.length >> 1),
-    ])
+  const loseOthers = fc.tuple(some, time, agree, fc.boolean()).map(([lost, pause, votes, votesFirst]) => {
+    const failures = lost.map((of): Command => ({ type: 'UNREACHABLE', sid: of }))
+    const half = votes.slice(0, others.length >> 1)
+    return votesFirst ? [...half, ...failures] : [...failures, pause, ...half]
+  })
   const leadAndLose = fc
     .tuple(some, round, fc.array(fc.oneof(one, established), { maxLength: 1 }), agree)
     .map(([voters, at, between, votes]) => [
@@ -153,7 +152,16 @@ function blocksFor(sid: number, ensemble: Ensemble): fc.Arbitrary<readonly Comma
   const looksToo = fc
     .tuple(other, vote, round)
     .map(([from, ...same]) => [hear(from, 'following', ...same), hear(from, 'looking', ...same)])
+  // ELECTION-28: an observer's first vote, and notifications that only resemble it.
+  const abstain = fc
+    .tuple(anyState, fc.constantFrom(nobody, nobody, 0))
+    .map(([state, zxid]) =>
+      [1, 2, 3].flatMap((at) =>
+        others.map((from) => hear(from, state, { leader: nobody, zxid, peerEpoch: zxid }, at)),
+      ),
+    )
   const single = fc.oneof(
+    fc.tuple(one, anyCandidate).map(([news, candidate]) => ({ ...news, candidate })),
     one,
     time,
     established,
@@ -161,14 +169,14 @@ function blocksFor(sid: number, ensemble: Ensemble): fc.Arbitrary<readonly Comma
     fc.tuple(other, round).map(([from, at]) => hear(from, 'looking', { leader: nobody, ...fresh }, at)),
     leader.map((of): Command => ({ type: 'NAMED', leader: of })),
   )
-  const lookAgain = history.map((data) => [look(data)])
+  const lookAgain = ownHistory.map((data) => [look(data)])
   const rare = fc.oneof(
     history.map((data): Command[] => [{ type: 'CRASH' }, look(data)]),
     anyEnsemble.map((next): Command[] => [{ type: 'RECONFIGURE', ensemble: next }]),
   )
   const aimed = [agree, answer, answerUnevenly, disturbWait, loseOthers, leadAndLose, stayAlone]
   return fc.oneof(
-    ...[...aimed, hearTwice, looksToo, rare].map((arbitrary) => ({ arbitrary, weight: 1 })),
+    ...[...aimed, hearTwice, looksToo, abstain, rare].map((arbitrary) => ({ arbitrary, weight: 1 })),
     { arbitrary: single.map((command) => [command]), weight: 3 },
     { arbitrary: lookAgain, weight: 3 },
   )
@@ -177,7 +185,7 @@ function blocksFor(sid: number, ensemble: Ensemble): fc.Arbitrary<readonly Comma
 /** A server's first round, and some blocks. */
 export const aimedCommands = (sid: number, ensemble: Ensemble): fc.Arbitrary<readonly Command[]> =>
   fc
-    .tuple(history, fc.array(blocksFor(sid, ensemble), { minLength: 2, maxLength: 10 }))
+    .tuple(ownHistory, fc.array(blocksFor(sid, ensemble), { minLength: 2, maxLength: 10 }))
     .map(([first, blocks]) => [look(first), ...blocks.flat()])
 
 const intervals = fc.constantFrom(undefined, undefined, { first: 100, longest: 399 })

@@ -24,7 +24,9 @@ const period = 20
 const shortestRepetition = 20
 
 const isPlayable = (command: Command): boolean =>
-  !['CRASH', 'RECONFIGURE', 'UNREACHABLE'].includes(command.type) && !('ms' in command && command.ms > 1600)
+  !['CRASH', 'RECONFIGURE', 'UNREACHABLE'].includes(command.type) &&
+  !('candidate' in command) &&
+  !('ms' in command && command.ms > 1600)
 
 export const memberProgram: fc.Arbitrary<Program> = fc.oneof(
   ...[three, five].map((ensemble) =>
@@ -69,8 +71,10 @@ export async function openMember(ensemble: Ensemble, keys: Readonly<Record<strin
     if (command.type === 'TICK') clock.advance(command.ms)
     if (command.type === 'NAMED') election.named(BigInt(command.leader))
     if (command.type === 'ESTABLISHED') election.established(command.peerEpoch)
-    if (command.type === 'LOOK')
-      election.look({ zxid: BigInt(command.history.zxid), epoch: command.history.peerEpoch })
+    if (command.type === 'LOOK') {
+      const { zxid, peerEpoch, ...origin } = command.history
+      election.look({ ...origin, zxid: BigInt(zxid), epoch: peerEpoch })
+    }
     if (command.type === 'NOTIFICATION') {
       const bytes = notificationBytes(toWire(command))
       links.get(command.from)!.deliver(Buffer.concat([Buffer.of(0, 0, 0, bytes.length), bytes]))

@@ -12,7 +12,7 @@ import {
   type PortCommand,
   strayBytes,
 } from './port-commands.js'
-import { connectTimeout, introductionTimeout, PortModel } from './port-model.js'
+import { connectTimeout, introductionTimeout, PortModel, silenceTimeout } from './port-model.js'
 import { MemoryNetwork } from '../../support/memory-network.js'
 
 /** Rejects at the first difference, or if the server leaves something open when it closes. */
@@ -20,7 +20,15 @@ export async function comparePort(commands: readonly PortCommand[]): Promise<voi
   const model = new PortModel()
   const port = new RealPort(model)
   const { connections, network } = port
-  await connections.listen(async (accept) => [await network.listen(addressOf(ownSid), accept)])
+  const listen = (at: number) =>
+    connections.listen(async (accept) => [await network.listen(addressOf(at), accept)])
+  await listen(ownSid + 10)
+  await listen(ownSid)
+  assert.deepEqual(
+    [...network.listening.keys()],
+    [ownSid],
+    'a server that has moved listens only at its new port',
+  )
   for (const [at, command] of commands.entries()) {
     port.run(command)
     assertSameTrace(await network.drain(), model.run(command), at, commands)
@@ -28,6 +36,7 @@ export async function comparePort(commands: readonly PortCommand[]): Promise<voi
   await connections.close()
   await network.drain()
   connections.connectAll()
+  await listen(ownSid)
   assert.deepEqual(await network.drain(), [], 'a closed server connects to nobody')
   assert.equal(network.listening.size, 0, 'a closed server does not listen')
   const open = [...network.links.values()].filter(({ isOpen }) => isOpen).map(({ name }) => name)
@@ -76,7 +85,10 @@ class RealPort {
 
   /** The words of the log are free, but an operator must learn of each failure, and of its end. */
   private recordLog(level: string): Log {
-    return ({ server }) => this.network.record(typeof server === 'string' ? `server ${server}` : 'log', level)
+    return ({ server, peer, from }) => {
+      const subject = (peer ?? from) === undefined ? 'log without the sender' : 'log'
+      this.network.record(typeof server === 'string' ? `server ${server}` : subject, level)
+    }
   }
 
   run(command: PortCommand): unknown {
@@ -91,6 +103,10 @@ class RealPort {
         return connections.repeat(BigInt(command.to))
       case 'connectAll':
         return connections.connectAll()
+      case 'retract':
+        return connections.retract()
+      case 'reconnectSilent':
+        return connections.reconnectSilent([BigInt(command.of)], this.now, silenceTimeout)
       case 'announce':
         return connections.announce([addressOf(command.port)])
       case 'follow':

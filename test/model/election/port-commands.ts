@@ -12,6 +12,10 @@ export type PortCommand =
   | { readonly type: 'send'; readonly to: number; readonly round: number }
   | { readonly type: 'repeat'; readonly to: number }
   | { readonly type: 'connectAll' }
+  /** The last notifications are out of date (BROADCAST-87). */
+  | { readonly type: 'retract' }
+  /** The election has waited long for a server (ELECTION-39). */
+  | { readonly type: 'reconnectSilent'; readonly of: number }
   | { readonly type: 'tick'; readonly ms: number }
   /** The configuration changes to these sids and ports. */
   | { readonly type: 'follow'; readonly peers: readonly (readonly [sid: number, port: number])[] }
@@ -88,8 +92,10 @@ function blocksAbout(sid: number): fc.Arbitrary<readonly PortCommand[]> {
     .tuple(fc.constantFrom([sid], [sid], [sid + 10], [sid, sid + 10], []), fc.constantFrom(1000, 9, 3))
     .map(([ports, chunk]): PortCommand => ({ type: 'dial', sid, ports, chunk }))
   const message = keyOf(messages).map((form): PortCommand => ({ type: 'message', from: called, form }))
-  const on = (type: 'hangUp' | 'clog' | 'unclog') => fc.constant<PortCommand>({ type, of: called })
-  const plain = (type: 'hold' | 'release' | 'connectAll' | 'leave') => fc.constant<PortCommand>({ type })
+  const on = (type: 'hangUp' | 'clog' | 'unclog' | 'reconnectSilent') =>
+    fc.constant<PortCommand>({ type, of: called })
+  const plain = (type: 'hold' | 'release' | 'connectAll' | 'leave' | 'retract') =>
+    fc.constant<PortCommand>({ type })
   const switched = (type: 'up' | 'down') => port.map((at): PortCommand => ({ type, port: at }))
   const tick = (ms: number) => fc.constant<PortCommand>({ type: 'tick', ms })
   const repeat = fc.constant<PortCommand>({ type: 'repeat', to: called })
@@ -100,7 +106,14 @@ function blocksAbout(sid: number): fc.Arbitrary<readonly PortCommand[]> {
   const announce = fc.constantFrom<PortCommand>({ type: 'announce', port: 12 }, { type: 'announce', port: 2 })
   const single = fc.oneof(
     ...[send, send, dial, dial, message, repeat, follow, announce, tick(500), on('hangUp')],
-    ...[switched('up'), switched('down'), plain('connectAll'), plain('leave')],
+    ...[
+      switched('up'),
+      switched('down'),
+      plain('connectAll'),
+      plain('leave'),
+      plain('retract'),
+      on('reconnectSilent'),
+    ],
   )
   return fc.oneof(
     fc.tuple(single),
@@ -112,6 +125,15 @@ function blocksAbout(sid: number): fc.Arbitrary<readonly PortCommand[]> {
     fc.tuple(switched('down'), send, send, switched('up'), fc.oneof(plain('connectAll'), dial)),
     fc.tuple(fc.oneof(stray, send), tick(1), tick(999), tick(1)),
     fc.tuple(plain('hold'), fc.oneof(send, dial), single, single, plain('release')),
+    fc.tuple(
+      single,
+      tick(1),
+      fc.oneof(tick(999), tick(1000), message),
+      tick(1),
+      on('reconnectSilent'),
+      on('reconnectSilent'),
+    ),
+    fc.tuple(send, plain('retract'), fc.oneof(dial, repeat)),
     // Two attempts at once, of which the first may fail.
     fc.tuple(switched('down'), plain('hold'), send, dial, plain('release')),
   )

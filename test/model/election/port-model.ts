@@ -4,8 +4,9 @@ import { bySubject, LinkNames } from '../../support/memory-network.js'
 
 export const connectTimeout = 5000
 export const introductionTimeout = 1000
+export const silenceTimeout = 1001
 /** An announced address may be unreachable from here, so the configured one soon gets its turn. */
-const announcedTimeout = 500
+export const announcedTimeout = 500
 
 interface Peer {
   readonly sid: number
@@ -22,6 +23,8 @@ interface Peer {
   isAwaited?: boolean
   /** The last attempt to connect has failed. */
   isLost?: boolean
+  /** ELECTION-39: the first tick since its last message or connection, or the last attempt to replace that connection. */
+  silentSince?: number | undefined
   /** The attempts to connect whose outcome still counts. */
   attempts: Attempt[]
 }
@@ -72,7 +75,11 @@ export class PortModel {
         return this.dial(peer)
       }
       case 'repeat':
-        return this.repeat(this.peer(command.to))
+        return this.repeat(this.lookUp(command.to))
+      case 'retract':
+        return this.peers.forEach((peer) => (peer.waiting = peer.sent = undefined))
+      case 'reconnectSilent':
+        return this.reconnectSilent(this.lookUp(command.of))
       case 'connectAll':
         return this.connectAll()
       case 'announce':
@@ -89,14 +96,14 @@ export class PortModel {
         return strayBytes[command.sends].isRefused ? this.refuse(link) : this.unused.set(link, undefined)
       }
       case 'message':
-        return this.receive(this.peer(command.from), messages[command.form].outcome)
+        return this.receive(this.lookUp(command.from), messages[command.form].outcome)
       case 'hangUp':
-        return this.lose(this.peer(command.of))
+        return this.lose(this.lookUp(command.of))
       case 'clog':
         return this.clogged.add(this.linkWith(command.of) ?? '')
       case 'unclog':
         this.clogged.delete(this.linkWith(command.of) ?? '')
-        return this.flush(this.peer(command.of))
+        return this.flush(this.lookUp(command.of))
       case 'leave':
         return this.unused.delete(this.oldestUnused ?? '')
       case 'up':
@@ -132,6 +139,7 @@ export class PortModel {
   private receive(peer: Peer, outcome: string): void {
     if (peer.link === undefined) return
     peer.isFresh = false
+    if (outcome !== 'closed') peer.silentSince = undefined
     if (outcome === 'dropped') return void this.lines.push('log: warning')
     if (outcome !== 'closed') return void this.lines.push(`heard ${peer.sid}: ${outcome}`)
     this.refuse(peer.link)
@@ -160,7 +168,16 @@ export class PortModel {
     for (const peer of this.peers.values()) {
       if (peer.isAwaited === true) this.dial(peer)
       peer.isAwaited = false
+      peer.silentSince ??= this.now
     }
+  }
+
+  /** ELECTION-39 */
+  private reconnectSilent(peer: Peer): void {
+    if (this.now - (peer.silentSince ?? this.now) < silenceTimeout) return
+    peer.silentSince = this.now
+    if (peer.link !== undefined) this.drop(peer)
+    this.dial(peer)
   }
 
   private follow(known: Map<number, number>): void {
@@ -232,7 +249,7 @@ export class PortModel {
 
   private use(peer: Peer, link: string): void {
     this.drop(peer)
-    Object.assign(peer, { link, isFresh: true })
+    Object.assign(peer, { link, isFresh: true, silentSince: undefined })
     this.repeat(peer)
   }
 
@@ -264,8 +281,11 @@ export class PortModel {
   }
 
   private peer(sid: number): Peer {
-    const peer = this.peers.get(sid) ?? { sid, announced: [], attempts: [] }
-    this.peers.set(sid, peer)
-    return peer
+    this.peers.set(sid, this.lookUp(sid))
+    return this.lookUp(sid)
+  }
+
+  private lookUp(sid: number): Peer {
+    return this.peers.get(sid) ?? { sid, announced: [], attempts: [] }
   }
 }
