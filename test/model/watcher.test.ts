@@ -1,13 +1,12 @@
 /**
- * The model test of watches. A server and the spec's watcher machine get the same requests: first along paths through the machine,
- * then from random programs. After each step their replies, notifications and tables must be equal.
+ * The model test of watches. The server's tables, and then an entire server, get the same requests as the spec's watcher machine: along paths through the machine,
+ * and from random programs. After each step their replies, notifications and tables must be equal.
  */
 // runner: computes
 import test from 'ava'
 import * as fc from 'fast-check'
 import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'
-import { type Half, halfOf } from '../../spec/watcher/watch-halves.js'
-import { modesOf, setIn, tableIn, type TableName } from '../../spec/watcher/watch-tables.js'
+import { modesOf, setIn } from '../../spec/watcher/watch-tables.js'
 import { watchTablesMachine } from '../../spec/watcher/watch-tables-machine.js'
 import type { Watches } from '../../spec/watcher/watcher-model.js'
 import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
@@ -16,9 +15,39 @@ import { assertPrograms } from './support/assert-programs.js'
 import { assertTaken } from './support/assert-taken.js'
 import { type Action, connect, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
+import { compareStatistics } from './watcher/compare-tables.js'
 import { serviceOverMachine } from './watcher/machine-service.js'
 import { watcherPaths } from './watcher/paths.js'
 import { crowds, programs } from './watcher/programs.js'
+import {
+  compareJointIndex,
+  compareLengths,
+  compareSmallSet,
+  multimaps,
+  setChanges,
+} from './watcher/structures.js'
+import { compareTableProgram, tableCommands } from './watcher/tables.js'
+
+/** WATCHER-53: the server with `release=3.9`, and without. */
+const releases = fc.constantFrom(...Object.values(releaseSettings))
+
+test.serial('the tables’ structures choose their representation by size (WATCHER-82, WIRE-85)', async (t) => {
+  const parameters = { numRuns: runs(500) }
+  await assertPrograms(setChanges, compareSmallSet, parameters)
+  await assertPrograms(setChanges, compareLengths, parameters)
+  await fc.assert(fc.property(multimaps, compareJointIndex), parameters)
+  t.pass()
+})
+
+test.serial(
+  'WATCHER-35, WATCHER-54, WATCHER-82: tables of any size have the spec’s watches, and count them',
+  async (t) => {
+    await assertPrograms(fc.record({ commands: tableCommands, release: releases }), compareTableProgram, {
+      numRuns: runs(750),
+    })
+    t.pass()
+  },
+)
 
 test.serial(
   'WATCHER-12, WATCHER-36, WATCHER-70: paths through the machine take every transition of spec and server',
@@ -45,8 +74,6 @@ test.serial(
 )
 
 const service = serviceOverMachine(new TransitionCoverage())
-/** WATCHER-53: the server with `release=3.9`, and without. */
-const releases = fc.constantFrom(...Object.values(releaseSettings))
 const agree = ({ commands, release }: { commands: readonly Action[]; release: object }): void =>
   play(new Lockstep(service, { ...defaultSettings, ...release }), [connect('a'), connect('b'), ...commands])
 
@@ -69,38 +96,6 @@ test.serial(
 function play(pair: Lockstep, actions: readonly Action[]): void {
   for (const action of actions) {
     pair.perform(action)
-    compareTables(pair)
+    compareStatistics(pair.core.state.watches, pair.state.watches as Watches)
   }
-}
-
-/** A leftover watch notifies nobody, so only the tables show it (WATCHER-81, WATCHER-82). */
-function compareTables(pair: Lockstep): void {
-  const expected = pair.state.watches as Watches
-  const entriesIn = (half: Half, ...tables: readonly TableName[]): string[] => [
-    ...new Set(
-      [half, ...tables].flatMap((table) =>
-        [...tableIn(expected, table)].flatMap(([path, watchers]) =>
-          [...watchers.keys()]
-            .filter(
-              (watcher) =>
-                table === 'data' ||
-                table === 'child' ||
-                (halfOf(expected, table, path, watcher) ?? half) === half,
-            )
-            .map((watcher) => `${watcher} ${path}`),
-        ),
-      ),
-    ),
-  ]
-  const [inData, inChild] = [entriesIn('data', 'persistent', 'recursive'), entriesIn('child', 'persistent')]
-  const watched = new Set(inData.map((entry) => entry.split(' ')[1]))
-  const { watches } = pair.core.state
-  const found = [...watches.byWatcher()].flatMap(([watcher, paths]) =>
-    paths.map((path) => `${watcher} ${path}`),
-  )
-  pair.mustAgree(
-    'the data watches, and the numbers of their paths and of all watches',
-    [...inData.sort(), `${watched.size} ${inData.length + inChild.length}`],
-    [...found.sort(), `${watches.summary().paths} ${watches.total}`],
-  )
 }

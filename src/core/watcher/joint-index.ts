@@ -65,7 +65,7 @@ export class JointIndex<Key, Value extends string | number> {
   /** Returns a key's set of values from each index that contains the key, the largest set first. */
   private setsAt(key: Key): SmallSet<Value>[] {
     const sets = this.indexes.map((index) => index.get(key)).filter((values) => values !== undefined)
-    return sets.length < 2 ? sets : sets.sort((a, b) => countOf(b) - countOf(a))
+    return sets.sort((a, b) => countOf(b) - countOf(a))
   }
 
   /** Divides the keys of the smaller indexes into `shared` keys, which the largest index also contains, and `extra` keys. */

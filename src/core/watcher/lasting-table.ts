@@ -33,7 +33,7 @@ export class LastingTable {
   }
 
   get isEmpty(): boolean {
-    return this.whole.paths.size + this.only.data.paths.size + this.only.child.paths.size === 0
+    return this.all.every(({ paths }) => paths.size === 0)
   }
 
   isWatched(path: string, watcher?: Watcher): boolean {

@@ -108,11 +108,10 @@ export class PathTable implements WatchContext {
   enter(): void {
     const { path, watcher } = this
     const watchers = this.watchers.get(path)
-    const other = anyOf(watchers)
     if (watchers === undefined) this.countLength(1)
     // Each request brings its own copy of the path. To save memory, `intern` finds the copy that another watcher has
     // stored.
-    const shared = other === undefined ? path : intern(this.paths.get(other), path)
+    const shared = intern(this.paths.get(anyOf(watchers)!), path)
     this.watchers.set(shared, withValue(watchers, watcher))
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
   }

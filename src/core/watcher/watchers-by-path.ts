@@ -124,8 +124,7 @@ export class WatchTable {
     visit: (table: PathTable, at: string, change: WatchEvent) => void,
   ): void {
     const change = type === EventType.NodeChildrenChanged ? CHILDREN_CHANGED : CHANGED
-    for (const persistent of this.tables.persistent.firing(type))
-      if (persistent.watchers.size > 0) visit(persistent, path, change)
+    for (const persistent of this.tables.persistent.firing(type)) visit(persistent, path, change)
     if (change === CHILDREN_CHANGED) return // WATCHER-33
     for (const recursive of this.tables.recursive.firing(type)) {
       if (recursive.watchers.size === 0) continue
@@ -154,19 +153,14 @@ export class WatchTable {
 
   /** The `max` paths with the most watchers, each with its number of watchers. Child watches are left out. */
   busiestPaths(max: number): readonly (readonly [string, number])[] {
-    let found: [string, number][] = []
-    let min = 0
-    const isWanted = (count: number): boolean => count > min
+    // To avoid sorting all paths, only the best `max` so far are kept, in descending order.
+    const found: (readonly [string, number])[] = []
+    const isWanted = (count: number): boolean => count > (found[max - 1]?.[1] ?? 0)
     watchersByPath(this.ofData).eachCount((path, count) => {
-      if (!isWanted(count)) return
-      found.push([path, count])
-      // To avoid sorting all paths, cut the list back to the best `max` entries whenever it reaches twice that size. After
-      // that, a path is only added if it has more watchers than the last of those entries.
-      if (found.length < 2 * max) return
-      found = found.sort((a, b) => b[1] - a[1]).slice(0, max)
-      min = found.at(-1)![1]
+      found.splice(found.findLastIndex(([, other]) => other >= count) + 1, 0, [path, count])
+      found.splice(max)
     }, isWanted)
-    return found.sort((a, b) => b[1] - a[1]).slice(0, max)
+    return found
   }
 
   /** The paths that each connection watches. Child watches are left out. */
