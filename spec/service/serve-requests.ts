@@ -4,6 +4,7 @@
  */
 import {
   ErrorCode,
+  type Id,
   isTreeRead,
   OpCode,
   operationsWith,
@@ -135,13 +136,15 @@ export function servePing(service: Service, event: On<'serve'>): Service {
   return sendReply(rest, from, success({ xid: Xid.ping }, service, { op: 'ping' }), ['SERVICE-32'])
 }
 
-/** SERVICE-38: the identities, as the client may see them. */
+/** SERVICE-38: an identity, as the client may see it. */
+export const describeIdentity = ({ scheme, id }: Id) => ({
+  authScheme: scheme,
+  user: scheme === 'digest' ? id.split(':')[0]! : id,
+})
+
 export function serveWhoAmI(service: Service, event: On<'serve'>): Service {
   const { from, waiting, rest } = take(service, event)
-  const clientInfo = from.identities.map(({ scheme, id }) => ({
-    authScheme: scheme,
-    user: scheme === 'digest' ? id.split(':')[0]! : id,
-  }))
+  const clientInfo = from.identities.map(describeIdentity)
   return sendReply(rest, from, success(waiting, service, { op: 'whoAmI', clientInfo }), ['SERVICE-38'])
 }
 

@@ -20,6 +20,7 @@ import { contentOf, snapshotZxid, unlisted } from '../support/fuzzy-snapshot.js'
 import { grants } from '../support/permissions.js'
 import { runs } from '../support/runs.js'
 import { Decisions } from './acl/decisions.js'
+import { compareAlgorithms, listPairs } from './acl/indexes.js'
 import { permissionMatrix, programs, proofSequences } from './acl/programs.js'
 import {
   addresses,
@@ -201,6 +202,13 @@ test.serial('ACL-23, ACL-24: several clients ask about several lists, of any len
   }
   t.is(reached.size, 2 * 2 * 2)
 })
+
+test.serial(
+  'ACL-23, WIRE-85: short lists are compared pair by pair, and long ones are indexed once',
+  async (t) => {
+    await t.notThrowsAsync(fc.assert(fc.property(listPairs, compareAlgorithms), { numRuns: runs(1500) }))
+  },
+)
 
 test.serial('ACL-43, ACL-47: IPv6 blocks and distinguished names are read as by the spec', async (t) => {
   const decisions = new Decisions(withTls)

@@ -50,11 +50,11 @@ function countIgnored(address: Address, at: number, bits: number): number {
 }
 
 function parseBlock(text: string): { address: Address; bits: number } | undefined {
-  const slash = text.indexOf('/')
-  const address = parseAddress(slash < 0 ? text : text.slice(0, slash))
-  if (address === undefined) return undefined
+  const [head, length, more] = text.split('/', 3)
+  const address = parseAddress(head!)
+  if (address === undefined || more !== undefined) return undefined
   const all = address.length * bitsPerGroup(address)
-  const bits = slash < 0 ? all : parseNumber(text.slice(slash + 1), all)
+  const bits = length === undefined ? all : parseNumber(length, all)
   return bits === undefined ? undefined : { address, bits }
 }
 

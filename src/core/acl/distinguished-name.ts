@@ -10,7 +10,9 @@ const types: ReadonlySet<string> = new Set(
   ).split(' '),
 )
 const oid = /^(?:OID\.)?[0-2](?:\.\d+)+$/
-const escapable = ' ,=+<>#;"\\'
+const spaces = /\s*/y
+const hexValue = /#(?:[\da-f]{2})+\s*/iy
+const escape = /\\(?:[ ,=+<>#;"\\]|[\da-f]{2})/iy
 
 export function isDistinguishedName(text: string): boolean {
   if (text === '') return true
@@ -32,42 +34,24 @@ export function isDistinguishedName(text: string): boolean {
  * invalid. A value is `#` followed by hexadecimal bytes, quoted text, or plain text.
  */
 function endOfValue(text: string, from: number): number | undefined {
-  let at = from
-  while (isSpace(text[at])) at++
-  if (text[at] === '#') {
-    const [hex = ''] = /^#(?:[\da-f]{2})+\s*/i.exec(text.slice(at, separatorFrom(text, at))) ?? []
-    return hex !== '' && isEnd(text, at + hex.length) ? at + hex.length : undefined
+  const start = skip(spaces, text, from)!
+  if (text[start] === '#') return endAt(text, skip(hexValue, text, start))
+  const isQuoted = text[start] === '"'
+  let at: number | undefined = isQuoted ? start + 1 : start
+  while (at !== undefined && text[at] !== '"') {
+    if (isQuoted ? at === text.length : isEnd(text, at)) return isQuoted ? undefined : at
+    at = text[at] === '\\' ? skip(escape, text, at) : at + 1
   }
-  const isQuoted = text[at] === '"'
-  if (isQuoted) at++
-  for (; at < text.length; at++) {
-    const char = text[at]!
-    if (char === '\\') {
-      const length = escapedLength(text, at + 1)
-      if (length === 0) return undefined
-      at += length
-    } else if (char === '"') {
-      if (!isQuoted) return undefined
-      do at++
-      while (isSpace(text[at]))
-      return isEnd(text, at) ? at : undefined
-    } else if (!isQuoted && isEnd(text, at)) return at
-  }
-  return isQuoted ? undefined : at
+  return isQuoted && at !== undefined ? endAt(text, skip(spaces, text, at + 1)) : undefined
 }
 
-const isSpace = (char: string | undefined): boolean => char !== undefined && /\s/.test(char)
+/** Returns the index after the match of a sticky pattern at `from`, or undefined if it doesn't match there. */
+function skip(pattern: RegExp, text: string, from: number): number | undefined {
+  pattern.lastIndex = from
+  return pattern.test(text) ? pattern.lastIndex : undefined
+}
 
 const isEnd = (text: string, at: number): boolean => at === text.length || ',;+'.includes(text[at]!)
 
-function separatorFrom(text: string, from: number): number {
-  let at = from
-  while (!isEnd(text, at)) at++
-  return at
-}
-
-/** The length of the escape sequence after a backslash; 0 if it is invalid. */
-function escapedLength(text: string, at: number): number {
-  if (at < text.length && escapable.includes(text[at]!)) return 1
-  return /^[\da-f]{2}$/i.test(text.slice(at, at + 2)) ? 2 : 0
-}
+const endAt = (text: string, at: number | undefined): number | undefined =>
+  at !== undefined && isEnd(text, at) ? at : undefined

@@ -4,13 +4,16 @@ import { initialTransition, transition } from 'xstate'
 import { getShortestPaths } from 'xstate/graph'
 import { type AclEvent, aclMachine } from '../../../spec/acl/acl-machine.js'
 import { authenticate, fixup, masked } from '../../../spec/acl/acl-model.js'
+import { describeIdentity } from '../../../spec/service/serve-requests.js'
 import type { AskedAcl, Id } from '../../../spec/vocabulary/index.js'
 import { Credentials } from '../../../src/core/acl/credentials.js'
+import { describeIdentities } from '../../../src/core/acl/schemes.js'
+import { JuteWriter } from '../../../src/core/wire/index.js'
 import type { Database } from '../../../src/server/database.js'
 import { Bench } from '../../support/bench.js'
 import { grants } from '../../support/permissions.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
-import { askedIds, digest, proofs, type Setup, validIds } from './samples.js'
+import { askedIds, digest, proofs, type Setup, storedIds } from './samples.js'
 
 const entry = (id: AskedAcl['id'], perms = 31): AskedAcl => ({ perms, id })
 const auth = { scheme: 'auth', id: '' }
@@ -18,8 +21,7 @@ const ann = { scheme: 'digest', id: digest('ann:secret') }
 
 const questions: readonly AclEvent[] = [
   { type: 'JUDGE', acl: [], perms: 1 },
-  // A list from another server's data may have ids that this server wouldn't accept.
-  ...[...validIds, { scheme: 'ip', id: '1.2.3/8' }, { scheme: 'unknown', id: 'ann' }].flatMap((id) =>
+  ...storedIds.flatMap((id) =>
     [2, 17].map((perms): AclEvent => ({ type: 'JUDGE', acl: [{ perms: 5, id }], perms })),
   ),
   ...[
@@ -94,8 +96,24 @@ export class Decisions {
     const credentials = new Credentials(identities[0]!.id)
     credentials.take(identities.slice(1))
     const proved = this.server.authenticate(event.scheme, event.auth, credentials.identities)
-    if (!credentials.take(proved)) return ['refused', undefined]
+    const isAccepted = credentials.take(proved)
+    this.compareSummary(credentials)
+    if (!isAccepted) {
+      // Earlier requests may still be pending.
+      assert.deepEqual(credentials.identities, identities)
+      return ['refused', undefined]
+    }
     const isSuper = proved!.some(({ scheme }) => scheme === 'super')
     return [isSuper ? 'provedSuper' : 'proved', credentials.identities]
+  }
+
+  /** The limits of a connection count its identities and their bytes, and `whoAmI` lists their users (SERVICE-38). */
+  private compareSummary({ identities, count, bytes }: Credentials): void {
+    const writer = new JuteWriter()
+    for (const { scheme, id } of identities) for (const text of [scheme, id]) writer.string(text)
+    assert.deepEqual(
+      [count, bytes, describeIdentities(identities, this.server.access.schemes)],
+      [identities.length, writer.take().length, identities.map(describeIdentity)],
+    )
   }
 }

@@ -49,7 +49,7 @@ export const setups: readonly Setup[] = [
 
 const ofScheme = <Text>(scheme: string, ids: readonly Text[]) => ids.map((id) => ({ scheme, id }))
 
-export const addresses = ['127.0.0.1', '10.1.2.3', '200.1.2.255', '::1', 'fd00:0:0:0:0:0:0:1']
+export const addresses = ['127.0.0.1', '10.1.2.3', '200.1.2.255', '::1', 'fd00:0:0:0:0:0:0:1', 'unknown']
 const users: readonly Id[] = [
   ...ofScheme('digest', [digest('ann:secret'), digest('bob:secret')]),
   ...ofScheme('sasl', ['ann', 'super']),
@@ -62,7 +62,7 @@ export const usersIn = ({ settings }: Setup): readonly Id[] =>
   users.filter(({ scheme }) => scheme === 'super' || settings.userSchemes!.includes(scheme))
 
 /** Ids that some configuration accepts. The same text stands under several schemes, which must not match each other. */
-export const validIds: readonly Id[] = [
+const validIds: readonly Id[] = [
   ...ofScheme('world', ['anyone']),
   ...ofScheme('digest', [digest('ann:secret'), digest('ann:other'), digest('bob:secret'), ':x', 'a:b::']),
   ...ofScheme('ip', ['127.0.0.1', '127.0.0.0', '10.0.0.0/8', '10.1.2.2/31', '10.1.2.4/30', '11.1.2.3/8']),
@@ -78,7 +78,15 @@ export const askedIds: readonly AskedAcl['id'][] = [
   ...ofScheme('world', ['', 'ann', null]),
   ...ofScheme('digest', ['', ':', 'ann', 'ann:', 'a:b:c', 'a::b', null]),
   ...ofScheme('ip', ['', '1.2.3', '1.2.3.4.5', '1.2.3.256', '-1.2.3.4', '1.2.3.x4', '1.2.3.4x', '::1', null]),
-  ...ofScheme('ip', ['1.2.3.4/33', '1.2.3.4/', '1.2.3.4/1/1', '1.2.3/8', '1.2.3.4 ']),
+  ...ofScheme('ip', [
+    '1.2.3.4/33',
+    '1.2.3.4/',
+    '1.2.3.4/1/1',
+    '1.2.3/8',
+    '1.2.3.4 ',
+    '1.2.3. 4',
+    '1.2.3.0x4',
+  ]),
   ...ofScheme('sasl', ['a@b@c', 'a/b/c@d', 'a@b/c', null]),
   ...ofScheme('x509', ['ann', 'CN=ann,', 'CN=#not hexadecimal', null]),
   ...ofScheme('super', ['', null]),
@@ -106,8 +114,16 @@ export const proofs: readonly Proof[] = [
 export const permissionBits = [1, 2, 4, 8, 16]
 const perms = fc.oneof(fc.constantFrom(31, ...permissionBits), fc.nat(31))
 
+/** A list from another server's data may have ids that this server wouldn't accept. */
+export const storedIds: readonly Id[] = [
+  ...validIds,
+  ...ofScheme('ip', ['1.2.3/8']),
+  ...ofScheme('world', ['ann']),
+  ...ofScheme('unknown', ['ann']),
+]
+
 export const storedAcl: fc.Arbitrary<readonly Acl[]> = fc.array(
-  fc.record({ perms, id: fc.constantFrom(...validIds) }, { noNullPrototype: true }),
+  fc.record({ perms, id: fc.constantFrom(...storedIds) }, { noNullPrototype: true }),
   { maxLength: 4 },
 )
 
