@@ -23,3 +23,10 @@ test('ACL-33: a failed proof is final, and pending requests keep their identitie
   t.false(credentials.take([superUser]))
   t.is(credentials.identities, before)
 })
+
+test('ACL-12, ACL-33: a failed proof revokes no identity, even if nobody has asked for them since the last proof', (t) => {
+  const credentials = new Credentials('10.0.0.1')
+  credentials.take([superUser])
+  t.false(credentials.take(undefined))
+  t.deepEqual(credentials.identities, [{ scheme: 'ip', id: '10.0.0.1' }, superUser])
+})
