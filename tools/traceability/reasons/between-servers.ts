@@ -176,11 +176,6 @@ export const betweenServers: readonly Reason[] = [
     because: concernsBytes,
   },
   {
-    rules: ['BROADCAST-69'],
-    forms: ['machine'],
-    because: 'it limits memory, and the machines count no bytes',
-  },
-  {
     rules: ['BROADCAST-86'],
     forms: ['machine'],
     because: 'it sets deadlines, and the machines have no clock',
