@@ -2,7 +2,7 @@
 import { close, send } from '../../../../spec/broadcast/effects.js'
 import * as follower from '../../../../spec/broadcast/follower-actions.js'
 import type { FollowerContext, FollowerEvent } from '../../../../spec/broadcast/follower-actions.js'
-import { append } from '../../../../spec/broadcast/store.js'
+import { append, lastLogged } from '../../../../spec/broadcast/store.js'
 import { named } from '../../../../spec/notation/named.js'
 import { add, bring, chain, patch, provide } from '../../../../spec/variants/index.js'
 import type { Case } from './case.js'
@@ -33,6 +33,35 @@ export const safeFollowers: readonly Case[] = [
       }),
     },
     verdict: 'not exercised',
+  },
+  {
+    change: 'a follower repeats its last ACK with each response to PING',
+    why: 'a repeated ACK counts once',
+    model: 'ensemble',
+    bounds: two,
+    machines: {
+      follower: provide({
+        actions: {
+          answerPing: follows.does((context) => {
+            const isOpen = context.pending.some(({ zxid }) => zxid === lastLogged(context.disk))
+            return follower.answerPing(isOpen ? follower.ackLogged(context) : context)
+          }),
+        },
+      }),
+    },
+    verdict: 'holds',
+  },
+  {
+    change: 'a follower responds to each PING twice',
+    why: 'the leader counts no responses',
+    model: 'ensemble',
+    bounds: two,
+    machines: {
+      follower: provide({
+        actions: { answerPing: follows.does((context) => follower.answerPing(follower.answerPing(context))) },
+      }),
+    },
+    verdict: 'holds',
   },
   {
     change: 'a server that loses its role ends its process',
