@@ -17,14 +17,16 @@ interface Follower extends FollowerContext {
 
 const { when, does } = named<Follower, FollowerEvent>()
 
+const unackedOf = ({ unacked = [] }: Follower): readonly Zxid[] => unacked
+
 const delayAck = (follower: Follower): Follower =>
   isObserver(follower)
     ? follower
-    : { ...follower, unacked: [...(follower.unacked ?? []), lastLogged(follower.disk)] }
+    : { ...follower, unacked: [...unackedOf(follower), lastLogged(follower.disk)] }
 
 /** Acknowledging `follower.toLog` too would be a bug: those proposals are not on its disk yet. */
 const sendAcks = (follower: Follower): Follower =>
-  (follower.unacked ?? []).reduce<Follower>((each, zxid) => send(each, each.leader, { type: 'ACK', zxid }), {
+  unackedOf(follower).reduce<Follower>((each, zxid) => send(each, each.leader, { type: 'ACK', zxid }), {
     ...follower,
     unacked: [],
   })
@@ -37,7 +39,7 @@ export const variant = defineVariant({
   machines: {
     follower: chain(
       bring({
-        guards: { hasUnacked: when(({ unacked = [] }) => unacked.length > 0) },
+        guards: { hasUnacked: when((follower) => unackedOf(follower).length > 0) },
         actions: { delayAck: does(delayAck), sendAcks: does(sendAcks) },
       }),
       patch<typeof followerMachine, 'delayAck'>({

@@ -78,8 +78,8 @@ test.serial('a follower must respond to PING, unless the variant replaces that r
 
 test.serial('delayed ACKs are violated if the timer acknowledges what is not logged', async (t) => {
   const source = readFileSync(exampleFile('delayed-acks'), 'utf8').replace(
-    '(follower.unacked ?? []).reduce',
-    '[...(follower.unacked ?? []), ...follower.toLog.map(({ zxid }) => zxid)].reduce',
+    'unackedOf(follower).reduce',
+    '[...unackedOf(follower), ...follower.toLog.map(({ zxid }) => zxid)].reduce',
   )
   const { code, text } = await check(t, temporaryFile(t, 'early.ts', source), '--model', 'ensemble')
   t.is(code, 1)
