@@ -62,9 +62,9 @@ function inMachines({ transitions, exercised }: CoverageSummary): readonly strin
   })
 }
 
-/** The transitions of the leader and the follower on an event that a variant changes or removes. */
+/** The transitions on a packet that a variant changes or removes, in the machines that take packets. */
 export function findChangesOn(event: string, { transitions }: CoverageSummary): readonly TransitionCount[] {
-  const ofRoles = transitions.filter(({ machine }) => machine === 'leader' || machine === 'follower')
+  const ofRoles = transitions.filter(({ machine }) => ['leader', 'follower', 'answers'].includes(machine))
   // A state that is renamed or split keeps its behaviour, although its transitions are gone and new.
   const isChanged = ({ change, isOriginal, machine, source }: TransitionCount): boolean =>
     change === 'gone'

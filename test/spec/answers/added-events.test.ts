@@ -67,12 +67,15 @@ test("ANSWERS-14: a leader that leaves because of a sync closes its clients' con
   t.like(await explore({ machines }, { servers: 1, epochs: 1 }), { verdict: 'holds' })
 })
 
-for (const event of ['PING', 'TICK'])
-  test(`the summary names the model's limit if a variant waits for a periodic ${event}`, async (t) => {
-    const { rule, limit = '' } = await explore({ machines: { answers: waitsFor(event) } })
-    t.is(rule, 'SERVICE-12')
-    t.regex(limit, new RegExp(`^no server took ${event}\\. The model has no timer`))
-  })
+test('answers may wait for the response to a periodic PING', async (t) => {
+  t.like(await explore({ machines: { answers: waitsFor('PING') } }), { verdict: 'holds' })
+})
+
+test("the summary names the model's limit if a variant waits for an event that nothing causes", async (t) => {
+  const { rule, limit = '' } = await explore({ machines: { answers: waitsFor('TICK') } })
+  t.is(rule, 'SERVICE-12')
+  t.regex(limit, /^no server took TICK\. The model causes no new event/)
+})
 
 test('the summary names no limit if a variant gets its PING, and is stuck all the same', async (t) => {
   const ignores = patch({ states: { leading: { on: { PING: { actions: [] } } } } })
