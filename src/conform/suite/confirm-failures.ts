@@ -10,6 +10,7 @@ import { classify, type Criteria } from './report/build-report.js'
 import { findingsOf, lackedOrFaultyFeatures, type Result, type Suite } from './result.js'
 import { behaviourNames, type Behaviours } from './target/behaviours.js'
 import { isProbe } from './target/failed-probe.js'
+import type { Feature } from './target/target.js'
 import { isWorse } from './verdict.js'
 
 export interface SuiteCriteria extends Criteria {
@@ -83,6 +84,30 @@ export async function confirmFailures(
       observation.isLost === true || again.crashes.length > 0 || [...open.values()].includes(recurrences)
   }
   return { results, unconfirmed: unconfirmed.filter((key) => !open.has(key)), confirmed: [...open.keys()] }
+}
+
+/**
+ * Whether a probe that has failed in all repeats of `--update` passes in one of five more runs. It has held back its cases, so
+ * nothing else can show that it failed by chance.
+ * @param rerun runs the probes, and these cases once
+ */
+export async function hasRacingProbe(
+  { results }: Observation,
+  rerun: (cases: readonly Case[]) => Promise<Observation>,
+): Promise<boolean> {
+  const faulty = results.filter(({ case: of, deviation }) => isProbe(of) && !isCrash(deviation!))
+  const heldBack = faulty.flatMap(({ case: { feature } }) => {
+    const first = results.find(({ skip }) => skip?.kind === 'prevented' && skip.feature === feature)
+    return feature === undefined || first === undefined ? [] : [{ feature, case: first.case }]
+  })
+  for (let left = recurrences; left > 0 && heldBack.length > 0; left--) {
+    const again = await rerun(heldBack.map((each) => each.case))
+    if (again.isLost === true) break
+    const hasFailed = (feature: Feature) =>
+      again.results.some(({ case: of }) => isProbe(of) && of.feature === feature)
+    if (heldBack.some(({ feature }) => !hasFailed(feature))) return true
+  }
+  return false
 }
 
 /** One run, compared with the baseline. */

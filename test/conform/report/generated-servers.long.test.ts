@@ -26,11 +26,14 @@ async function run(start: Awaited<ReturnType<typeof buildServer>>, args: readonl
   return report(results, args, { suite: 'server', behaviours: { server: behaviours }, unconfirmed })
 }
 
-for (const seed of Array.from({ length: runsWholeLists ? 30 : 1 }, (_, at) => firstSeed(30) + at))
+/** Each server takes minutes, mostly waiting for the notifications that it loses. */
+const count = Number(process.env['GENERATED_SERVERS'] ?? (runsWholeLists ? 3 : 1))
+
+for (const seed of Array.from({ length: count }, (_, at) => firstSeed(30) + at))
   test.serial(
     `the generated server ${seed} passes its own baseline, until it gets another bug`,
     async (t) => {
-      t.timeout(900_000)
+      t.timeout(1_800_000)
       const random = new Random(seed)
       const faults = [...generateFaults(random)]
       const regression = generateRegression(random)

@@ -124,6 +124,25 @@ test('a probe that fails at times is flaky, and the cases that it holds back sti
   t.deepEqual([code, json().results.at(-1)!.outcome], [0, 'kept'])
 })
 
+test('a probe that fails in every repeat of --update is flaky if it passes later', async (t) => {
+  const args = [
+    ...ownCases(t, 'a: create /x\na: getChildren2 /x'),
+    ...newBaseline(t),
+    '--update',
+    '--repeat',
+    '2',
+  ]
+  const losing = (left: number): Faults => ({
+    alter: (frame, op) => (op === 'getChildren2' && left-- > 0 ? frame.subarray(0, 17) : frame),
+  })
+  const recorded = () =>
+    /^server feature getChildren2 = (\w+)$/m.exec(readFileSync(args.at(-4)!, 'utf8'))?.[1]
+  await conform(t, losing(Infinity), ...args)
+  t.is(recorded(), 'missing')
+  await conform(t, losing(4), ...args)
+  t.is(recorded(), 'flaky')
+})
+
 test('a refused setWatches2 is one problem, and no lost notification', async (t) => {
   const cases = ownCases(
     t,

@@ -4,7 +4,7 @@
  */
 import { type Case, hasRace, serverActionsOf, serversOf, waits } from '../case.js'
 import { Barrier } from '../combinations/barrier.js'
-import { confirmFailures, recurrences } from '../confirm-failures.js'
+import { confirmFailures, hasRacingProbe, recurrences } from '../confirm-failures.js'
 import { mergeResults } from '../merge-repeats.js'
 import { cannotStart, causedOutage, metOutage } from '../outage-results.js'
 import { findingsOf, joinFindings, ranToEnd, type Result, skipped } from '../result.js'
@@ -48,22 +48,21 @@ export async function runSuite(
     )
   }
   const quiet = { ...options, ended: () => {} }
+  const looksForRaces = options.criteria?.isUpdating === true && (options.repeat ?? 1) > 1
   for (const phase of planPhases(cases, options)) {
     if (results.isTargetLost) break
     for (let left = options.repeat ?? 1; left > 0 && !results.isTargetLost; left--)
       results.add(phase, await runRepeat(phase, options))
+    const rerun = (again: readonly Case[]) => runRepeat({ ...phase, cases: again }, quiet)
     // A case that a race hits in most runs may pass a few by chance. Recorded as passing, it would later fail six in a row.
-    for (
-      let left = recurrences;
-      left > 0 && results.isRecordingRace(options) && !results.isTargetLost;
-      left--
-    )
+    const recordsRace =
+      looksForRaces &&
+      !results.isTargetLost &&
+      (results.hasShownRace || (await hasRacingProbe(results.of(phase), rerun)))
+    for (let left = recurrences; left > 0 && recordsRace && !results.isTargetLost; left--)
       results.add(phase, await runRepeat(phase, quiet))
     // A later phase may stop the server, so a new failure has to recur now.
-    const confirmation = await confirmFailures(results.of(phase), options.criteria, (again) =>
-      runRepeat({ ...phase, cases: again }, quiet),
-    )
-    results.confirm(phase, confirmation)
+    results.confirm(phase, await confirmFailures(results.of(phase), options.criteria, rerun))
   }
   return results.merge()
 }

@@ -111,9 +111,8 @@ export class SuiteResults {
     return this.lost !== undefined
   }
 
-  /** Whether repeats for `--update` have shown a race outside the cases that were written to provoke one. It may hit any case. */
-  isRecordingRace({ criteria, repeat = 1 }: SuiteOptions): boolean {
-    if (criteria?.isUpdating !== true || repeat === 1) return false
+  /** Whether the repeats have shown a race outside the cases that were written to provoke one. It may hit any case. */
+  get hasShownRace(): boolean {
     const results = [...this.repeats.keys()].flatMap((phase) => this.of(phase).results)
     return results.some((each) => each.isIntermittent === true && !hasRace(each.case))
   }
