@@ -115,10 +115,6 @@ export const tasks: Readonly<Record<string, Task>> = {
     about: 'checks the spec at larger bounds than the tests',
     command: tool('check/check-larger-bounds'),
   },
-  'bench:check': {
-    about: "measures the checker's speed and memory, also beside Spin's",
-    command: tool('bench/checker-speed'),
-  },
   growth: { about: 'measures how states multiply with each bound', command: tool('check/measure-growth') },
 }
 

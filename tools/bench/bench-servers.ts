@@ -4,43 +4,33 @@
  */
 import { parseArgs } from 'node:util'
 import { newestRelease } from '../install/apache-releases.js'
-import { benchClients } from './clients/bench-clients.js'
-import { clientTable } from './clients/client-table.js'
 import { hasApache } from './contenders.js'
 import { benchDisks } from './disks/bench-disks.js'
 import { diskTable } from './disks/disk-table.js'
 import { benchEnsembles } from './ensemble-rounds.js'
-import { benchFaults, faultTable } from './faults/bench-faults.js'
 import { benchGrowth } from './growth/bench-growth.js'
 import { growthTable } from './growth/growth-table.js'
 import { benchLarge } from './large-rounds.js'
 import { ensembleLoads, loads } from './loads.js'
-import { benchNeighbours } from './overload/bench-neighbours.js'
 import { benchOverload } from './overload/bench-overload.js'
 import { hasHeld, overloadReport } from './overload/overload-report.js'
-import { benchProxy } from './proxy-rounds.js'
 import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
-const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls | growth | neighbours | overload | faults] [options]
+const help = `npm run bench -- [ensemble | disks | large | tls | growth | overload] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
   disks             writes with syncs of 0.5, 2 and 10 ms, on one server and three; needs Linux and gcc
   large             a million znodes: start, memory, the longest read during a snapshot
-  proxy             what \`zoospec proxy\` adds to a request, and how many get through
-  clients           zoospec/client and other clients on one server; npm installs them into a folder for temporary files
   tls               the port for TLS beside the plain one
   growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
                     Its options are --only, for rows whose name contains TEXT, and --json
-  neighbours        the latency of a quiet client beside each kind of abusive client
   overload          three servers with 512 MB each take all abusive clients for --seconds (600); ends with 1 if they don't hold
-  faults            the longest gap between writes, and the lost sessions, under a dozen faults; needs Linux and gcc.
-                    Its options are --only, --zoospec-only, --json, and --jobs N for the rows that run side by side (4)
   --quick           one round, short loads, cold servers, a tenth of the sessions and znodes
-  --rounds N        rounds of each contender (5; disks and neighbours: 3)
-  --seconds N       how long each load is measured (3; disks and neighbours: 1)
+  --rounds N        rounds of each contender (5; disks: 3)
+  --seconds N       how long each load is measured (3; disks: 1)
   --max-warm-up N   each server first warms up until its rate stops rising, for at most N seconds (180)
-  --warm-up N       further seconds that a load runs before each round (0.1; clients: 2)
+  --warm-up N       further seconds that a load runs before each round (0.1)
   --processes N     generator processes that share a load (2 with one request outstanding, else 1)
   --only TEXT       only loads whose name contains TEXT; memory and start are measures of their own. Of ensembles: only
                     rows whose name contains TEXT; what is measured after the loads still runs them first. May be repeated
@@ -48,18 +38,7 @@ const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls
   --json            the rows and every round's values, as JSON on standard output
 `
 
-const subjects = [
-  'ensemble',
-  'disks',
-  'large',
-  'proxy',
-  'clients',
-  'tls',
-  'growth',
-  'neighbours',
-  'overload',
-  'faults',
-]
+const subjects = ['ensemble', 'disks', 'large', 'tls', 'growth', 'overload']
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -70,7 +49,6 @@ const { values, positionals } = parseArgs({
     'warm-up': { type: 'string' },
     'max-warm-up': { type: 'string' },
     processes: { type: 'string' },
-    jobs: { type: 'string' },
     only: { type: 'string', multiple: true },
     'zoospec-only': { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
@@ -93,20 +71,16 @@ async function main(): Promise<void> {
   const say = (line: string) => process.stderr.write(`${line}\n`)
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
-  if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
+  if (!hasApache && what !== 'growth' && what !== 'overload')
     say(`Apache ZooKeeper ${newestRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || only.some((text) => name.includes(text))
-  const usual = ['disks', 'neighbours'].includes(what ?? '')
-    ? { rounds: 3, seconds: 1 }
-    : { rounds: 5, seconds: 3 }
-  // Each round of a client library has a new process, which needs a warm-up of its own.
-  const leadIn = what !== 'clients' ? 0.1 : quick ? 1 : 2
+  const usual = what === 'disks' ? { rounds: 3, seconds: 1 } : { rounds: 5, seconds: 3 }
   const plan: BenchOptions = {
     contenders: isAlone ? ['zoospec'] : ['apache', 'zoospec'],
     loads: loads.filter(({ name }) => isAsked(name)),
     rounds: number(values.rounds, 'rounds', quick ? 1 : usual.rounds),
-    leadInMs: number(values['warm-up'], 'warm-up', leadIn) * 1000,
+    leadInMs: number(values['warm-up'], 'warm-up', 0.1) * 1000,
     maxWarmUpMs: number(values['max-warm-up'], 'max-warm-up', quick ? 1 : 180) * 1000,
     measureMs: number(values.seconds, 'seconds', quick ? 1 : usual.seconds) * 1000,
     processes: values.processes === undefined ? null : number(values.processes, 'processes', 1),
@@ -133,11 +107,6 @@ async function measure(
   isAsked: (name: string) => boolean,
 ): Promise<void> {
   if (what === 'disks') return print(await benchDisks(plan, isAsked), diskTable)
-  if (what === 'faults') {
-    const jobs = Math.ceil(number(values.jobs, 'jobs', 4))
-    return print(await benchFaults({ ...plan, jobs }, isAsked), faultTable)
-  }
-  if (what === 'neighbours') return print(await benchNeighbours(plan, isAsked), withoutCeiling)
   if (what === 'overload') {
     const measureMs = number(values.seconds, 'seconds', values.quick ? 20 : 600) * 1000
     const outcome = await benchOverload({ ...plan, measureMs }, isAsked)
@@ -151,15 +120,10 @@ async function measure(
     if (lines.some(({ isMarked }) => isMarked)) process.exitCode = 1
     return
   }
-  if (what === 'proxy') {
-    process.stdout.write(await benchProxy(plan))
-    return
-  }
   if (what === 'tls') {
     process.stdout.write(await benchTls(plan))
     return
   }
-  if (what === 'clients') return print(await benchClients(plan, isAsked), clientTable)
   if (what === 'ensemble' || what === 'large') {
     const lines = await (what === 'large'
       ? benchLarge(plan)

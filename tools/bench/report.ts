@@ -78,7 +78,7 @@ const figureLabels: Readonly<Record<keyof Figures, readonly [suffix: string, uni
 }
 
 /** A line for each figure in `targets`. */
-export function figureRows(
+function figureRows(
   name: string,
   rounds: ReadonlyMap<ContenderName, readonly Round[]>,
   targets: Partial<Figures>,

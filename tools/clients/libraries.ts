@@ -1,7 +1,7 @@
 /** The client libraries that `zoospec conform client` has adapters for: how to build and start them, and which rules they break. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { folderOf, missing, versions } from '../bench/clients/installed-clients.js'
+import { folderOf, missing, versions } from './installed-clients.js'
 import { apacheJars, currentRelease } from '../install/apache-releases.js'
 import { curatorJars, goModules, pinned, pins, python, rustBuild } from '../install/client-libraries.js'
 

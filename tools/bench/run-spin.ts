@@ -1,4 +1,4 @@
-/** Runs Spin on `small-election.pml`, to compare the checker's speed with it. Needs Debian's `spin` and `gcc`. */
+/** Runs Spin on `small-election.pml`, to compare its counts with the checker's. Needs Debian's `spin` and `gcc`. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,7 +8,6 @@ import { root } from '../checkout.js'
 export interface SpinRun {
   readonly states: number
   readonly transitions: number
-  readonly seconds: number
 }
 
 export const hasSpin = (): boolean =>
@@ -29,7 +28,7 @@ export function runSpin(servers: number): SpinRun {
 }
 
 /** The figures in the report of Spin's verifier. Throws an Error if it found a violation or has another form. */
-export function readRun(report: string): SpinRun {
+function readRun(report: string): SpinRun {
   const figure = (form: RegExp): number => {
     const [, found] = form.exec(report) ?? []
     if (found === undefined) throw new Error(`Spin reports no ${form.source}:\n${report}`)
@@ -39,6 +38,5 @@ export function readRun(report: string): SpinRun {
   return {
     states: figure(/(\S+) states, stored/),
     transitions: figure(/(\S+) transitions/),
-    seconds: figure(/elapsed time (\S+) seconds/),
   }
 }

@@ -1,35 +1,19 @@
-/**
- * The other clients. They are no dependencies of zoospec: npm installs them into a folder for temporary files, where later runs find them
- * again. `.ci/install` brings kazoo.
- */
-import { execFile, spawnSync } from 'node:child_process'
+/** npm's clients are no dependencies of zoospec. npm installs them into a temporary directory, where later runs find them again. */
+import { execFile } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { python } from '../../install/client-libraries.js'
-import type { ClientName } from './client-loads.js'
 
 export const versions = { 'node-zookeeper-client': '1.1.3', zookeeper: '7.3.0' }
-export type NpmClient = keyof typeof versions
+type NpmClient = keyof typeof versions
 
 /** An addon is compiled for one version of Node's binary interface. */
 export const folderOf = (name: NpmClient): string =>
-  join(tmpdir(), 'zoospec-bench-clients', `${name}-${versions[name]}-abi${process.versions.modules}`)
-
-/** Loads a client that {@link missing} has found or installed. */
-export function load(name: NpmClient): unknown {
-  return createRequire(join(folderOf(name), 'package.json'))(name)
-}
+  join(tmpdir(), 'zoospec-clients', `${name}-${versions[name]}-abi${process.versions.modules}`)
 
 /** Installs a client if it is not there. @returns why it can't be had */
-export async function missing(name: ClientName, say: (line: string) => void): Promise<string | undefined> {
-  if (name === 'zoospec') return undefined
-  if (name === 'kazoo')
-    return spawnSync(python, ['-c', 'import kazoo']).status === 0
-      ? undefined
-      : 'it needs `.ci/install python`'
+export async function missing(name: NpmClient, say: (line: string) => void): Promise<string | undefined> {
   if (await isLoadable(name)) return undefined
   const folder = folderOf(name)
   const wanted = `${name}@${versions[name]}`
