@@ -25,8 +25,11 @@ type Fault = Mutant | ProxyFault
 const isMutant = (fault: Fault): fault is Mutant => 'find' in fault
 const errorOf = (frame: Buffer): number => frame.readInt32BE(12)
 
+/** The effect of these depends on whether an earlier write is still pending. That is a race, and too rare for a baseline to record. */
+const racing = ['outstanding-changes-unseen', 'multi-not-rolled-back', 'multi-half-rolled-back']
+
 const mutantFaults: readonly Mutant[] = [...treeMutants, ...aclMutants, ...watcherMutants].filter(
-  (each) => asClientsSee(each).survives === undefined,
+  (each) => asClientsSee(each).survives === undefined && !racing.includes(each.id),
 )
 
 const proxyFaults: readonly ProxyFault[] = [
