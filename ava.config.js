@@ -33,10 +33,9 @@ if (process.env['ZOOSPEC_BUILT'] === undefined) {
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
-  'harmless-followers.night',
+  'classes.night',
   'larger-worlds.night',
-  'recovering-followers.night',
-  'safe-leaders.night',
+  'safe-changes.night',
   'corners.long',
   'communicating-long-',
   'careless-clients.long',

@@ -14,7 +14,9 @@ export const seed = Number(process.env['SEED'] ?? 1)
 export const sampleNumber = Number(process.env['SAMPLE'] ?? 0)
 
 /** `WHOLE_LISTS=1` runs every item of each list, without the night's other work. */
-export const runsWholeLists = isNight || Boolean(process.env['WHOLE_LISTS'])
+const asksForWholeLists = Boolean(process.env['WHOLE_LISTS'])
+
+export const runsWholeLists = isNight || asksForWholeLists
 
 /** The number of runs of a property, or of seeds. */
 export const runs = (all: number): number => (isNight ? all : Math.ceil(all / 5))
@@ -31,3 +33,7 @@ export function sampleBy<Item>(turn: number, items: readonly Item[], every: numb
 /** The items that one test goes through. If each item has a test of its own, `rotate` also reports the others as skipped. */
 export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
   runsWholeLists ? items : sampleBy(seed + sampleNumber, items, every)
+
+/** The same for a list that would take hours, so that even the nightly run takes a sample. */
+export const nightlySampleOf = <Item>(items: readonly Item[], every: number): readonly Item[] =>
+  asksForWholeLists ? items : sampleBy(seed + sampleNumber, items, every)

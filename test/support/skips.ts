@@ -36,12 +36,13 @@ export const inGate = <Declare>(declare: Declare): Declare => skipUnless(!isSmal
 export const atNight = <Declare>(declare: Declare): Declare =>
   skipUnless(isNight, 'runs only in npm run test:night', declare)
 
-/** Pairs each item with the function that declares its test: every n-th runs, as `sampleOf` chooses, and at night all. */
+/** Pairs each item with the function that declares its test. Every n-th runs, as `sample` chooses: by default, all at night. */
 export function rotate<Declare, Item>(
   declare: Declare,
   items: readonly Item[],
   every = 5,
+  sample = sampleOf<number>,
 ): readonly (readonly [Declare, Item])[] {
-  const chosen = new Set(sampleOf([...items.keys()], every))
+  const chosen = new Set(sample([...items.keys()], every))
   return items.map((item, at) => [skipUnless(chosen.has(at), "not in this run's sample", declare), item])
 }

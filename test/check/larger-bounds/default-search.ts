@@ -1,11 +1,8 @@
-/**
- * Runs `zoospec check` with its default search on the corpus's changes. Each takes minutes, so several test files share them, and a part
- * of the night can finish one.
- */
+/** Runs `zoospec check` with its default search on the corpus's changes. Each takes minutes. */
 import { readFileSync } from 'node:fs'
 import { getPriority, setPriority } from 'node:os'
 import { dirname, join } from 'node:path'
-import test, { type ExecutionContext, type SerialFn } from 'ava'
+import type { ExecutionContext, SerialFn } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
 import { flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { checkWith } from '../../../src/cli/check/check-command.js'
@@ -14,7 +11,7 @@ import { kept } from '../../support/output.js'
 import { isNight } from '../../support/runs.js'
 import type { Case } from '../verdicts/corpus/case.js'
 
-// At night the search's threads compute for hours, beside tests whose servers and clients have timeouts.
+// At night the search's threads compute for a long time, beside tests whose servers and clients have timeouts.
 if (isNight) setPriority(Math.min(getPriority() + 5, 19))
 
 /** A file with the variant of a case, which other threads can load. */
@@ -70,20 +67,14 @@ export function testViolation(declare: SerialFn, each: Case): void {
 }
 
 /** For a change that holds within its own bounds. */
-export function testSafeChange(each: Case): void {
-  test.serial(
-    `${each.ruleBeyond === undefined ? 'no' : 'a'} corner refutes that ${each.change}`,
-    async (t) => {
-      const own = flagsBeyond(each.bounds, {}).split(' ').filter(Boolean)
-      const { code, text } = await runCheck(t, fileOf(t, each), '--model', each.model, ...own)
-      t.is(code, each.ruleBeyond === undefined ? 0 : 1, text)
-      t.is(/^(?:violated|unreachable) after step \d+: ([A-Z]+-\d+)/m.exec(text)?.[1], each.ruleBeyond, text)
-    },
-  )
+export function testSafeChange(declare: SerialFn, each: Case): void {
+  declare(`${each.ruleBeyond === undefined ? 'no' : 'a'} corner refutes that ${each.change}`, async (t) => {
+    const own = flagsBeyond(each.bounds, {}).split(' ').filter(Boolean)
+    const { code, text } = await runCheck(t, fileOf(t, each), '--model', each.model, ...own)
+    t.is(code, each.ruleBeyond === undefined ? 0 : 1, text)
+    t.is(/^(?:violated|unreachable) after step \d+: ([A-Z]+-\d+)/m.exec(text)?.[1], each.ruleBeyond, text)
+  })
 }
 
 export const holdsWithinBounds = ({ verdict, ruleBeyond }: Case): boolean =>
   verdict === 'holds' || ruleBeyond !== undefined
-
-export const hasFaults = ({ bounds }: Case): boolean =>
-  ['crashes', 'errors', 'partitions'].some((fault) => Number(bounds[fault] ?? 0) > 0)

@@ -7,7 +7,8 @@ import { bundleMutated } from '../../../tools/mutants/import-mutated.js'
 import { exactMutants, type Patches } from '../../../tools/mutants/list/exact.js'
 import { clientMutants } from '../../../tools/mutants/list/index.js'
 import { cliPath } from '../../support/cli.js'
-import { ifInstalled } from '../../support/skips.js'
+import { nightlySampleOf } from '../../support/runs.js'
+import { ifInstalled, rotate } from '../../support/skips.js'
 import { canRunWorkloads, Workloads, workloadSettings } from './workloads.js'
 
 let workloads: Promise<Workloads> | undefined
@@ -60,12 +61,21 @@ const harmful = ['empty-data-is-null', 'cversion-omitted', 'children-cut', 'occu
 const lanes: Promise<unknown>[] = Array.from({ length: 4 }, () => Promise.resolve())
 let started = 0
 
-for (const patches of [...exactMutants, ...clientMutants.map((each) => [each])]) {
-  const { id } = patches.at(-1)!
+const idOf = (patches: Patches): string => patches.at(-1)!.id
+const { always = [], others = [] } = Object.groupBy(
+  [...exactMutants, ...clientMutants.map((each) => [each])],
+  (patches) => (harmful.includes(idOf(patches)) ? 'always' : 'others'),
+)
+
+for (const [declare, patches] of [
+  ...always.map((each) => [test, each] as const),
+  ...rotate(test, others, 10, nightlySampleOf),
+]) {
+  const id = idOf(patches)
   ifInstalled(
     canRunWorkloads,
     'Curator and kazoo',
-    test,
+    declare,
   )(`${id} is harmless, or violates Essential`, async (t) => {
     t.timeout(2 * 60 * 60_000)
     const lane = started++ % lanes.length
