@@ -80,7 +80,7 @@ export const livenessExamples = {
   slowUploads: schedule([probes('slowUploader', 20)]),
   noLookups: schedule([{ type: 'failLookups', sids, delay: 0, for: forever }, killLeader]),
   droppedElectionLinks: schedule([{ type: 'dropConnections', sids, idle: 2500 }, killLeader]),
-  restartedXids: schedule(sids.map(() => ({ type: 'restartXids', for: 20_000 }))),
+  restartedXids: schedule(Array.from({ length: 6 }, () => ({ type: 'restartXids', for: 20_000 }))),
 }
 
 const mistakes: readonly LivenessMutant[] = [
