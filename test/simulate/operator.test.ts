@@ -189,6 +189,16 @@ test.serial(
 )
 
 test.serial(
+  'a lone copy that waits for a quorum of the original list gets an override (HISTORY-31)',
+  async (t) => {
+    const alone = copy(2000, { list: 'alone', reconfigEnabled: false, override: true })
+    const { violation, operator } = await runSchedule(scripted(3, alone, copy(4000, {})))
+    t.is(violation, undefined)
+    t.like(operator, { 'no leader among copies, then override': 1 })
+  },
+)
+
+test.serial(
   'RECONFIGURATION-56: a drawn operator leaves one ensemble, with all acknowledged writes',
   async (t) => {
     t.timeout(60_000 * (seeds + 1))

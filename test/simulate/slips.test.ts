@@ -23,6 +23,13 @@ test.serial(
   },
 )
 
+test.serial(
+  'the servers that are emptied in the end follow the kept one, whatever it had voted for',
+  async (t) => {
+    t.is((await runSlips(18025328)).violation, undefined)
+  },
+)
+
 for (const [id, seed, rule] of [
   ['start-without-the-marked-change', 2, 'HISTORY-80'],
   ['leader-without-the-marked-change', 2, 'HISTORY-80'],

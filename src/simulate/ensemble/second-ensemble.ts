@@ -93,10 +93,13 @@ export class SecondEnsemble {
     return this.members.map(({ host, server }) => `${host} ${server?.mode ?? 'down'}`).join(', ')
   }
 
-  /** The next start must need no override. */
+  /** The next start must need no override, unless the copies still wait for a quorum of the original's list (HISTORY-31). */
   private restart(): void {
+    const waiting = this.members.some(({ server }) => server?.mode === 'leading') ? [] : [...this.mayRefuse]
     this.mayRefuse.clear()
     for (const member of this.members) member.crash('kill')
+    for (const member of waiting) this.override(member)
+    if (waiting.length > 0) this.count('no leader among copies, then override')
     for (const member of this.members) member.start()
   }
 

@@ -192,8 +192,10 @@ class SlippingOperator {
     const kept = this.all.find(({ isUp, served }) => isUp && served.size > 0)
     this.tell(`empty all but ${kept?.sid ?? 'none'}`)
     const others = this.all.filter((machine) => machine !== kept)
-    for (const machine of others) await this.stop(machine)
+    // The kept server restarts too, because it may still vote for the data that another one had.
+    for (const machine of this.all) await this.stop(machine)
     for (const machine of others) machine.empty()
+    kept?.start(sids)
     await this.startAsNew(others)
   }
 
