@@ -111,9 +111,13 @@ async function longestRead(port: number, folder: string, size: number): Promise<
   for (let warming = 0; warming < 500; warming++) await read()
   const write = () => writer.request({ op: 'setData', path: target, data, version: -1 })
   let longest = 0
-  for (let reads = 0; reads % 50 !== 0 || !isWritten(); reads++) {
-    const [took] = await Promise.all([read(), reads < snapCount ? write() : undefined])
-    longest = Math.max(longest, took)
+  while (!isWritten()) {
+    // Apache skips a snapshot while an earlier one is being written, so no fixed number of writes is enough.
+    const hasBegun = newest() !== before
+    for (let reads = 0; reads < 50; reads++) {
+      const [took] = await Promise.all([read(), hasBegun ? undefined : write()])
+      longest = Math.max(longest, took)
+    }
   }
   await Promise.all([reader.close(), writer.close()])
   return longest
