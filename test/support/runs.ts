@@ -35,5 +35,5 @@ export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item
   runsWholeLists ? items : sampleBy(seed + sampleNumber, items, every)
 
 /** The same for a list that would take hours, so that even the nightly run takes a sample. */
-export const nightlySampleOf = <Item>(items: readonly Item[], every: number): readonly Item[] =>
+export const nightlySampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
   asksForWholeLists ? items : sampleBy(seed + sampleNumber, items, every)
