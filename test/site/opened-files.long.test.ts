@@ -49,9 +49,12 @@ test('a chosen variant is checked with its own bounds, and a verdict names its b
   page,
   go,
 }) => {
+  // One of these bugs needs 600,000 states, which take a busy machine minutes.
+  const timeout = 600_000
+  t.timeout(timeout)
   const check = async (): Promise<string> => {
     await page.getByRole('button', { name: 'Check every state' }).click()
-    return page.locator('.verdict', { hasNotText: 'checking' }).innerText()
+    return page.locator('.verdict', { hasNotText: 'checking' }).innerText({ timeout })
   }
   await go('explorer.html')
   for (const bug of [3911, 4643, 4785]) {
