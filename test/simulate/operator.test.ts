@@ -198,6 +198,30 @@ test.serial(
   },
 )
 
+function drawOperator(seed: number): Schedule {
+  const [servers, observers] = (
+    [
+      [1, 2],
+      [3, 0],
+      [3, 2],
+    ] as const
+  )[seed % 3]!
+  // Without other faults, more reconfigs are committed between the edits.
+  const types =
+    seed % 2 === 1 ? (['reconfigure', ...operatorTypes] as const) : [...faultTypes(), ...configTypes]
+  const drawn = drawSchedule(seed, { servers, observers, clients: 1, duration: 30_000 }, types)
+  return seed % 4 === 0 ? withSettings(drawn) : drawn
+}
+
+test.serial(
+  'a copy with later writes refuses the leader of the others, and is emptied (HISTORY-22)',
+  async (t) => {
+    const { violation, operator } = await runSchedule(drawOperator(18025272))
+    t.is(violation, undefined)
+    t.like(operator, { 'a copy refuses the leader, then it is emptied': 1 })
+  },
+)
+
 test.serial(
   'RECONFIGURATION-56: a drawn operator leaves one ensemble, with all acknowledged writes',
   async (t) => {
@@ -205,18 +229,7 @@ test.serial(
     const first = firstSeed(seeds)
     const counts: Record<string, number> = {}
     for (let seed = first; seed < first + seeds; seed++) {
-      const [servers, observers] = (
-        [
-          [1, 2],
-          [3, 0],
-          [3, 2],
-        ] as const
-      )[seed % 3]!
-      // Without other faults, more reconfigs are committed between the edits.
-      const types =
-        seed % 2 === 1 ? (['reconfigure', ...operatorTypes] as const) : [...faultTypes(), ...configTypes]
-      const drawn = drawSchedule(seed, { servers, observers, clients: 1, duration: 30_000 }, types)
-      const schedule = seed % 4 === 0 ? withSettings(drawn) : drawn
+      const schedule = drawOperator(seed)
       const { violation, operator, reconfigurations } = await runSchedule(schedule)
       t.is(violation?.message, undefined, scheduleText(schedule))
       for (const [what, count] of Object.entries({ ...operator, reconfig: reconfigurations }))

@@ -13,6 +13,7 @@ import type { EventQueue } from './event-queue.js'
 import { copyServers, type DataCopy, type Schedule } from './fault.js'
 import type { SimulatedNetwork } from './network.js'
 import { checkContact } from './oracle/contacts.js'
+import { DurableData } from './oracle/durable-data.js'
 import { describe, Violation } from './oracle/violation.js'
 import { isLeftOut, SimulatedMember } from './simulated-member.js'
 
@@ -23,6 +24,12 @@ const sids = Array.from({ length: copyServers }, (_, at) => at + 1)
 
 const listOf = (voters: readonly number[]): EnsembleConfig =>
   mapHosts(parseLines(voters, []), (_, sid) => copyHost(sid))
+
+function findLastZxid(disk: SimulatedMember['disk']): bigint {
+  const durable = new DurableData()
+  const snapshot = durable.snapshot(disk)
+  return durable.loggedAfter(disk, snapshot).at(-1) ?? snapshot
+}
 
 export interface OriginalEnsemble {
   readonly schedule: Schedule
@@ -39,6 +46,8 @@ export class SecondEnsemble {
   private members: readonly SimulatedMember[] = []
   /** The servers that have copied data, and have not started with it yet. */
   private readonly mayRefuse = new Set<SimulatedMember>()
+  /** The servers whose copy has later writes than another one's. */
+  private ahead: readonly SimulatedMember[] = []
   private copies = 0
 
   constructor(
@@ -78,6 +87,8 @@ export class SecondEnsemble {
       if (override && source !== undefined) this.override(member)
       member.start()
     }
+    const ends = sources.map(({ disk }) => findLastZxid(disk))
+    this.ahead = this.members.filter((_, at) => ends.some((end) => end < (ends[at] ?? end)))
     this.count(`copy of ${files}, ${override ? 'with an override' : 'as it is'}`)
     this.count(`copy with the list ${list}`)
     const copy = ++this.copies
@@ -93,13 +104,20 @@ export class SecondEnsemble {
     return this.members.map(({ host, server }) => `${host} ${server?.mode ?? 'down'}`).join(', ')
   }
 
-  /** The next start must need no override, unless the copies still wait for a quorum of the original's list (HISTORY-31). */
+  /**
+   * The next start must need no help, except where a server asks for it. Copies may wait for a quorum of the original's list
+   * (HISTORY-31), and one with later writes refuses a leader that the others have elected (HISTORY-22).
+   */
   private restart(): void {
-    const waiting = this.members.some(({ server }) => server?.mode === 'leading') ? [] : [...this.mayRefuse]
+    const hasLeader = this.members.some(({ server }) => server?.mode === 'leading')
+    const waiting = hasLeader ? [] : [...this.mayRefuse]
+    const refusing = hasLeader ? this.ahead.filter(({ server }) => server?.core === undefined) : []
     this.mayRefuse.clear()
     for (const member of this.members) member.crash('kill')
     for (const member of waiting) this.override(member)
     if (waiting.length > 0) this.count('no leader among copies, then override')
+    for (const member of refusing) member.wipe()
+    if (refusing.length > 0) this.count('a copy refuses the leader, then it is emptied')
     for (const member of this.members) member.start()
   }
 
