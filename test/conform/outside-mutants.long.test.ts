@@ -12,12 +12,12 @@ interface Report {
 }
 
 const trials = outsideMutants.flatMap((mutant) =>
-  Object.entries(mutant.foundBy).map(([suite, [only, rule, orRule]]) => ({
+  Object.entries(mutant.foundBy).map(([suite, [only, rule, ...orRules]]) => ({
     mutant,
     suite,
     only,
     rule,
-    orRule,
+    orRules,
   })),
 )
 
@@ -30,7 +30,7 @@ const all = [
   ...onSlowDisk.map((each) => ({ ...each, snapshotTime: 600 })),
 ]
 
-for (const [declare, { mutant, suite, only, rule, orRule, snapshotTime }] of rotate(test.serial, all, 10)) {
+for (const [declare, { mutant, suite, only, rule, orRules, snapshotTime }] of rotate(test.serial, all, 10)) {
   const disk = snapshotTime > 0 ? ', on a slow disk' : ''
   declare(
     `${rule}: conform ${suite === 'peer' ? 'peer' : '--launch'} finds ${mutant.id}${disk}`,
@@ -44,7 +44,7 @@ for (const [declare, { mutant, suite, only, rule, orRule, snapshotTime }] of rot
       // A late reaping violates a SHOULD, which fails a run only beside a baseline.
       t.is(code, rule === 'SERVICE-60' ? 0 : 1, text)
       const broken = (JSON.parse(text) as Report).results.filter(({ outcome }) => outcome === 'broken')
-      const named = broken.map((each) => (orRule !== undefined && each.rule === orRule ? rule : each.rule))
+      const named = broken.map((each) => (orRules.some((other) => other === each.rule) ? rule : each.rule))
       t.deepEqual([...new Set(named)], [rule], text)
     },
   )

@@ -3,13 +3,18 @@ import type { Mutant } from '../mutant.js'
 
 export interface OutsideMutant extends Mutant {
   /** For `conform --launch` and `conform peer`: the `--only` of a case that finds it, and the rules that the report may name. */
-  readonly foundBy: Partial<Record<'launch' | 'peer', readonly [only: string, rule: string, orRule?: string]>>
+  readonly foundBy: Partial<
+    Record<'launch' | 'peer', readonly [only: string, rule: string, ...orRules: string[]]>
+  >
 }
 
 type MutantEntry = Omit<OutsideMutant, 'rules' | 'tests'>
 
-/** If the crash comes before the lost write's response, the loss shows only as a gap before a later write of that client. */
-const rollingCrash = ['begins new logs', 'SERVICE-70', 'SERVICE-23'] as const
+/**
+ * If the crash comes before the lost write's response, the loss shows only as a gap before a later write of that client. If the
+ * server notices the loss itself, it refuses to start.
+ */
+const rollingCrash = ['begins new logs', 'SERVICE-70', 'SERVICE-23', 'BROADCAST-80'] as const
 const fuzzy = ['while the tree changed', 'FILES-46'] as const
 const overFuzzy = { launch: fuzzy, peer: fuzzy }
 const manyLogs = ['in whichever log', 'BROADCAST-13'] as const
