@@ -13,17 +13,6 @@ export interface Task {
 const tool = (name: string, ...args: string[]): readonly string[] => [`dist/tools/${name}.js`, ...args]
 const tests = (...args: string[]): readonly string[] => tool('test-runner/run-tests', ...args)
 
-export const releaseTests = [
-  'data-directory',
-  'storage',
-  'member-storage',
-  'mixed-ensembles',
-  'local-sessions',
-  'growing',
-  'secured-ensembles.long',
-  'findings/release-table',
-].map((name) => `test/interop/${name}.test.ts`)
-
 export const tasks: Readonly<Record<string, Task>> = {
   build: {
     about: 'builds the program and its libraries, and checks their types',
@@ -44,8 +33,8 @@ export const tasks: Readonly<Record<string, Task>> = {
   test: { about: 'runs the quick tests, or the named ones', command: tests() },
   watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
   night: {
-    about: 'runs a part of the nightly run, for --minutes N; the next call continues',
-    command: tool('test-runner/night-part'),
+    about: 'runs the nightly tests, or with --minutes N a part of them; the next call continues',
+    command: tool('test-runner/run-night'),
   },
   soak: {
     about: 'runs the seeded tests with fresh seeds, for --minutes N',
@@ -73,10 +62,6 @@ export const tasks: Readonly<Record<string, Task>> = {
   },
   pack: { about: 'packs zoospec', needs: allSteps, command: tool('build/pack-zoospec') },
   'pack:client': { about: 'packs zoospec-client', needs: ['types'], command: tool('build/pack-client') },
-  'test:release': {
-    about: 'tests data, mixed ensembles and findings with the release in APACHE=',
-    command: tests('--night', ...releaseTests),
-  },
   crash: {
     about: 'kills a server under load 50 times, and simulates 1,000 crashes',
     command: tests(

@@ -1,5 +1,4 @@
-# Runs all tests with all their runs and seeds, once a night. The pre-merge checks run only a part of some of them.
-# It also runs Apache's earlier releases, and the upgrades from them.
+# Runs the pre-merge checks, the nightly run, further seeds and the coverage, once a night.
 name: Night
 on:
   schedule:
@@ -23,5 +22,7 @@ jobs:
       - run: apt-get update && apt-get install -y maven
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
       - run: .ci/run --night
+      - run: npm run task soak -- --minutes 20
       - run: npm run coverage

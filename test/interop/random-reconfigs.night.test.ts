@@ -6,9 +6,9 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { ValidatedWriters } from './validated-writers.js'
 import type { Kind } from './mixed-ensemble.js'
+import { seed } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'
 
-const seed = Number(process.env['SEED'] ?? 1)
 const duration = 30_000
 
 /** So many of these, each once. */

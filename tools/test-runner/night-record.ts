@@ -17,7 +17,7 @@ export interface JobResult {
   readonly failed: number
   /** The titles of skipped tests. */
   readonly skipped: readonly string[]
-  /** Empty for the soak, and for a file whose process was killed. */
+  /** Empty for a file whose process was killed. */
   readonly times: readonly FileTime[]
 }
 

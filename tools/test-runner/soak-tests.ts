@@ -1,18 +1,16 @@
 /** `npm run task soak`: runs seeded tests with fresh seeds, and lists the failing seeds of each file. */
 import { randomInt } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { numbered } from '../../src/base/text/format-numbers.js'
 import { exitForBuild } from '../build/compile-changed.js'
-import { listFiles } from '../build/source-digests.js'
 import { root } from '../checkout.js'
 import { chooseSample } from './choose-seed.js'
 import { runAva, lazyMaps } from './run-ava.js'
-import { findSeededTests } from './seeded-tests.js'
 import { evenParts } from './shared-processes.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf, type TestFile } from './test-files.js'
 import { TestProgress } from './test-progress.js'
+import { listVaryingTests } from './varying-tests.js'
 
 const usage = `npm run task soak -- [--minutes N] [--seeds N] [FILE…]
   --minutes N   starts no test after N minutes
@@ -140,11 +138,8 @@ function findNamedTests(name: string): readonly string[] {
   throw new RangeError(`${name}: there is no such test; name a file or folder below test/`)
 }
 
-function findSeededQuickTests(): readonly string[] {
-  const modules = listFiles(root, 'test').filter((path) => path.endsWith('.ts'))
-  const sources = new Map(modules.map((path) => [path, readFileSync(path, 'utf8')]))
-  return findSeededTests(sources).filter((path) => setOf(path) === 'quick')
-}
+const findSeededQuickTests = (): readonly string[] =>
+  listVaryingTests().filter((path) => setOf(path) === 'quick')
 
 process.chdir(root)
 if (process.argv.includes('--help')) console.log(usage)

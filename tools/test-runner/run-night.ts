@@ -1,20 +1,16 @@
 /**
- * `npm run task night`, which `.ci/run --night --minutes N` calls: runs a part of the night, and continues with the files that haven't
- * passed on this commit. Each file gets its own run of ava, whose exit code is then that file's alone.
+ * `npm run task night`, which `.ci/run --night` calls: runs the nightly files that haven't passed on this commit. Each file gets its
+ * own run of ava, whose exit code is then that file's alone.
  */
-import { spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
-import { once } from 'node:events'
-import { basename } from 'node:path'
-import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import { numbered } from '../../src/base/text/format-numbers.js'
 import { compileChanged, exitForBuild } from '../build/compile-changed.js'
 import { changedPaths, digestSources } from '../build/source-digests.js'
 import { root } from '../checkout.js'
-import { releaseTests } from '../tasks.js'
 import { chooseSample, chooseSeed } from './choose-seed.js'
 import { formatTimes } from './file-times.js'
+import { listNightJobs, type NightJob } from './night-jobs.js'
 import {
   addResult,
   beginRecord,
@@ -25,40 +21,16 @@ import {
 } from './night-record.js'
 import { lazyMaps, runAva } from './run-ava.js'
 import { countReasons, failsGate } from './skip-reasons.js'
-import { buildForTests, listTests, readTestFile, setOf } from './test-files.js'
+import { buildForTests, readTestFile } from './test-files.js'
 import { TestProgress } from './test-progress.js'
 import { hashTree, listUncommitted } from './tree-hash.js'
 
-const usage = `npm run task night -- --minutes N
-Starts no file after N minutes. The next call continues with the files that haven't passed on this commit.
+const usage = `npm run task night -- [--minutes N]
+With --minutes, it starts no file after that time. The next call continues with the files that haven't passed on this commit.
 Exit codes: 0: the whole night has passed; 1: a test has failed, in any part; 2: wrong use; 3: files remain.`
-
-// The whole night in `.ci/run` has the same steps.
-const earlierReleases = ['3.8.7', '3.8.0']
-const soakMinutes = 20
 
 /** As in `ava.config.js`. */
 const concurrency = 4
-const soakJob = 'soak'
-
-interface FileJob {
-  readonly name: string
-  readonly path: string
-  /** Undefined for the release that zoospec follows. */
-  readonly release?: string
-}
-
-function listFileJobs(): readonly FileJob[] {
-  // The quick files come last, because the gate has run all of them.
-  // The others mix by name, not by folder: tests of one folder need the same, such as several Java servers each.
-  const isQuick = (path: string): number => Number(setOf(path) === 'quick')
-  const paths = listTests().toSorted(
-    (one, other) => isQuick(one) - isQuick(other) || basename(one).localeCompare(basename(other), 'en'),
-  )
-  const withRelease = (release: string) =>
-    releaseTests.map((path) => ({ name: `${path} with APACHE=${release}`, path, release }))
-  return [...paths.map((path) => ({ name: path, path })), ...earlierReleases.flatMap(withRelease)]
-}
 
 /** @returns the exit code */
 async function runPart(minutes: number): Promise<number> {
@@ -70,7 +42,7 @@ async function runPart(minutes: number): Promise<number> {
   const { run, results } = continueOrBegin()
   const hasPassed = (job: string): boolean => results.some((each) => each.job === job && each.failed === 0)
   const hasRun = (job: string): number => Number(results.some((each) => each.job === job))
-  const jobs = listFileJobs()
+  const jobs = listNightJobs()
   // Files that have failed come last, so that they can't use up each part.
   const open = jobs.filter(({ name }) => !hasPassed(name)).sort((a, b) => hasRun(a.name) - hasRun(b.name))
   console.log(
@@ -99,11 +71,8 @@ async function runPart(minutes: number): Promise<number> {
       if (job !== undefined) record(await runFile(job, run, progress))
     } while (open.length > 0 && mayStart())
   }
-  const hasFiles = open.length > 0
   await Promise.all(Array.from({ length: concurrency }, work))
   progress.end()
-  // Other seeds would prove nothing about a seed that has failed, so the soak runs once.
-  if (!hasRun(soakJob) && (!hasFiles || mayStart())) record(await soak(run))
   if (changed.length > 0)
     console.log(`${changed.join(', ')} changed during this part, so later results don't count.`)
 
@@ -117,9 +86,8 @@ async function runPart(minutes: number): Promise<number> {
   const failures = [...new Set(results.filter(({ failed }) => failed > 0).map(({ job }) => job))]
   for (const job of failures) console.log(`FAILED${hasPassed(job) ? ', and passed later' : ''}: ${job}`)
   console.log(formatTotals(results, run))
-  const ofSoak = hasRun(soakJob) ? '' : `, and ${soakMinutes} minutes of fresh seeds`
-  console.log(`${remaining} of ${numbered(jobs.length, 'file')} remain${ofSoak}`)
-  return failures.length > 0 ? 1 : remaining > 0 || !hasRun(soakJob) ? 3 : 0
+  console.log(`${remaining} of ${numbered(jobs.length, 'file')} remain`)
+  return failures.length > 0 ? 1 : remaining > 0 ? 3 : 0
 }
 
 function continueOrBegin(): { readonly run: NightRun; readonly results: JobResult[] } {
@@ -143,7 +111,7 @@ function continueOrBegin(): { readonly run: NightRun; readonly results: JobResul
 }
 
 async function runFile(
-  { name, path, release }: FileJob,
+  { name, path, release }: NightJob,
   run: NightRun,
   progress: TestProgress,
 ): Promise<JobResult> {
@@ -160,7 +128,7 @@ async function runFile(
     SEED: `${run.seed}`,
     SAMPLE: `${run.sample}`,
   }
-  // Any result restarts ava's timeout. Here no other file has one, so the timeout is longer than in the whole night.
+  // ava's timeout is the longest time between two results, and here no other file has one.
   const args = ['--timeout=60m', lazyMaps]
   const { code, times } = await runAva(
     { files: [readTestFile(path)], sharesProcesses: false, args, env },
@@ -175,30 +143,6 @@ async function runFile(
   )
   if (code !== 0 && failed === 0) fail(`ava ended with ${code ?? 'a signal'}`)
   return { job: name, passed, failed, skipped, times }
-}
-
-async function soak({ sample }: NightRun): Promise<JobResult> {
-  const child = spawn(
-    process.execPath,
-    ['dist/tools/test-runner/soak-tests.js', `--minutes=${soakMinutes}`],
-    {
-      env: { ...process.env, SAMPLE: `${sample}` },
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  )
-  process.once('exit', () => child.kill())
-  const ended = once(child, 'close') as Promise<[number | null]>
-  let last = ''
-  for await (last of createInterface({ input: child.stdout })) console.log(last)
-  const [code] = await ended
-  const [, passed = 0, failed = 0] = /^(\d+) passed, (\d+) failed/.exec(last) ?? []
-  return {
-    job: soakJob,
-    passed: Number(passed),
-    failed: Math.max(Number(failed), code === 0 ? 0 : 1),
-    skipped: [],
-    times: [],
-  }
 }
 
 /** The passed and skipped tests of each job's last run, and the failures of all its runs. */
@@ -222,8 +166,9 @@ function refuse(message: string): never {
 function parseMinutes(): number {
   try {
     const { minutes } = parseArgs({ options: { minutes: { type: 'string' } } }).values
-    if (Number(minutes) > 0) return Number(minutes)
-    throw new RangeError(`--minutes must be a number above 0, found "${minutes ?? ''}"`)
+    const limit = Number(minutes ?? Infinity)
+    if (limit > 0) return limit
+    throw new RangeError(`--minutes must be a number above 0, found "${minutes}"`)
   } catch (error) {
     return refuse(`${(error as Error).message}\n${usage}`)
   }
