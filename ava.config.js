@@ -52,7 +52,6 @@ const longest = [
   'several-machines-page.long',
   'recipes.night',
   'compare-explorers.night',
-  'raised-bounds.night',
   'ensembles.night',
   'typedoc.long',
 ]

@@ -1,4 +1,4 @@
-/** The explorer gives each shipped variant and counterexample the verdict of the command line, and saves the same file. */
+/** The explorer gives the shipped variants and counterexamples the verdict of the command line, and saves the same file. */
 // runner: computes, alone
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -22,7 +22,7 @@ import { setupOfVariant, usualSetup } from '../../src/site/explorer/setup.js'
 import { variants } from '../../src/site/explorer/shipped-variants.js'
 import { readStateCounts } from '../../tools/check/known-bugs.js'
 import { keptCounterexamples } from '../support/kept-counterexamples.js'
-import { atNight, rotate } from '../support/skips.js'
+import { rotate } from '../support/skips.js'
 import { temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 
@@ -76,16 +76,13 @@ for (const [declare, file] of [
     await assertKeepsVerdict(t, path)
   })
 
+/** `known-bugs-page.long.test.ts` finds the larger ones, with the checker that the page uses too. */
 const small = [...variants.keys()].filter((id) => readStateCounts()[id]! < 20_000)
-const large = [...variants.keys()].filter((id) => !small.includes(id))
 
 /** `check --out` refers to a variant by a path from its own directory. */
 const withoutDirectory = (text: string): string => text.replace(/^variant .*\//m, 'variant ')
 
-for (const [declare, id] of [
-  ...rotate(test.serial, small, 15),
-  ...large.map((each) => [atNight(test.serial), each] as const),
-])
+for (const [declare, id] of rotate(test.serial, small, 15))
   declare(`${id}: the page finds, says and saves what check does`, async (t) => {
     t.timeout(900_000)
     const { verdict, words, found } = await checkSetup(setupOfVariant(id), () => {})

@@ -1,4 +1,4 @@
-/** The spec with its default bounds raised by one: alone, as a nightly test checks it, and in pairs. */
+/** The spec with its default bounds raised by one: alone, and in pairs. */
 import type { CheckResult } from '../../src/check/engine/check-result.js'
 import { boundsAbove, type RaisedBounds } from '../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf, type ModelOption } from '../../src/check/model/model-options.js'

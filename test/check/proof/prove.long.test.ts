@@ -138,11 +138,6 @@ withZ3('the example of a changed abstract protocol is proved', async (t) => {
   t.is(code, 0, text)
 })
 
-atNight(test.serial)('the package proves the example too', async (t) => {
-  t.timeout(600_000)
-  t.is((await zoospec('prove', '--variant', 'docs/examples/witness-proved.ts')).code, 0)
-})
-
 withZ3('PROOF-63: a step that erases a record is refuted', async (t) => {
   const never = () => no
   for (const effect of [

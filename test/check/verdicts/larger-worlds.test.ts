@@ -1,9 +1,10 @@
 /** Each change that fails only in a larger world gets its verdict at the bounds that its case names. */
 // runner: computes, alone, large
-import { isNight, sampleOf } from '../../support/runs.js'
+import { sampleOf } from '../../support/runs.js'
 import { largerWorlds } from './corpus/larger-worlds.js'
 import { testCase } from './test-corpus.js'
 
-const affordable = largerWorlds.filter(({ isLong }) => isNight || isLong !== true)
+// The tests of the default search, in `../larger-bounds`, have the slow ones.
+const affordable = largerWorlds.filter(({ isLong }) => isLong !== true)
 
 for (const each of sampleOf(affordable)) testCase(each)

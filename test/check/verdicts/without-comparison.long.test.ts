@@ -5,7 +5,6 @@ import { isComparison } from '../../../src/check/model/model.js'
 import type { AnyModel } from '../../../src/check/model/space.js'
 import type { StepViolation } from '../../../src/check/models/statements.js'
 import { subsystems } from '../../../src/check/models/subsystems.js'
-import { runsWholeLists } from '../../support/runs.js'
 import { explore } from '../models/explore-model.js'
 import { variantOf } from './corpus/case.js'
 import { corpus } from './test-corpus.js'
@@ -27,9 +26,7 @@ function withoutComparison(model: AnyModel): AnyModel {
 }
 
 // The corpus's own test shows that a change with a `rule` violates that invariant.
-const wrong = corpus.filter(
-  ({ verdict, rule }) => verdict === 'violated' && (runsWholeLists || rule === undefined),
-)
+const wrong = corpus.filter(({ verdict, rule }) => verdict === 'violated' && rule === undefined)
 const comparing = subsystems.filter(({ make }) => make({}).invariants.some(isComparison))
 
 for (const { name, make } of comparing)

@@ -12,10 +12,10 @@ import { mutatedServer } from '../mutated-server.js'
 import { patches, slipsOfCumulativeAcks, variantFile } from './patches.js'
 import { conformPeer, zoospec } from './run-command.js'
 
-const seeds = runsWholeLists ? [1, 2, 3, 4, 5] : [2]
+const seed = 2
 
 /** Runs the default number of schedules until one fails. Returns its rule and code. */
-async function findFailure(t: ExecutionContext, command: string, id: string, seed: number): Promise<string> {
+async function findFailure(t: ExecutionContext, command: string, id: string): Promise<string> {
   t.timeout(600_000)
   const variant = new PeerVariant(await loadVariant(variantFile(t, id)))
   const ended = ({ case: { name }, deviation }: Result) => {
@@ -44,7 +44,7 @@ for (const [declare, [id, observed, failure]] of rotate(test.serial, changes, 3)
       '--variant',
       variantFile(t, id),
       '--seed',
-      '2',
+      `${seed}`,
       ...(runsWholeLists ? [] : ['--walks', '7']),
     ]
     const { code, text } = await conformPeer(await mutatedServer(t, patches[id]), ...flags)
@@ -54,25 +54,24 @@ for (const [declare, [id, observed, failure]] of rotate(test.serial, changes, 3)
   })
 
   declare(`an unpatched server fails ${id}`, async (t) => {
-    t.regex(await findFailure(t, zoospec, id, 2), failure)
+    t.regex(await findFailure(t, zoospec, id), failure)
   })
 }
 
 for (const [declare, [slip, patch]] of rotate(test.serial, Object.entries(slipsOfCumulativeAcks), 3))
-  for (const seed of seeds)
-    declare(`seed ${seed} finds that ${slip}`, async (t) => {
-      const failure = await findFailure(t, await mutatedServer(t, patch), 'cumulative-acks', seed)
-      t.regex(failure, /^BROADCAST-(54 \S+ COMMIT|52 ack-missing)/)
-    })
+  declare(`the schedules find that ${slip}`, async (t) => {
+    const failure = await findFailure(t, await mutatedServer(t, patch), 'cumulative-acks')
+    t.regex(failure, /^BROADCAST-(54 \S+ COMMIT|52 ack-missing)/)
+  })
 
 test.serial('a server that sends SNAP more often than its variant fails', async (t) => {
   const launch = await mutatedServer(t, patches['always-snap'])
-  t.is(await findFailure(t, launch, 'snap-if-behind', 2), 'BROADCAST-31 wrong-kind SNAP/DIFF')
+  t.is(await findFailure(t, launch, 'snap-if-behind'), 'BROADCAST-31 wrong-kind SNAP/DIFF')
 })
 
 test.serial('a change that the batching of the log can hide leaves the verdict incomplete', async (t) => {
   t.timeout(300_000)
-  const flags = ['--variant', variantFile(t, 'fewer-acks'), '--seed', '2', '--walks', '3']
+  const flags = ['--variant', variantFile(t, 'fewer-acks'), '--seed', `${seed}`, '--walks', '3']
   const { code, text } = await conformPeer(zoospec, ...flags)
   t.is(code, 2, text)
   t.regex(

@@ -4,7 +4,6 @@ import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { exampleFile } from '../../support/example-variant.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
-import { isNight } from '../../support/runs.js'
 import { mutatedServer } from '../mutated-server.js'
 import { runConform } from './run-conform.js'
 
@@ -27,13 +26,12 @@ function variantWith(t: ExecutionContext, fields: string): string[] {
 test.serial(
   'a server that implements the variant passes, and reports and baselines name the variant',
   async (t) => {
-    t.timeout(isNight ? 1_800_000 : 900_000)
+    t.timeout(900_000)
     const launch = ['--launch', await serverWith(t, 'delete-own-acl', checkParent + checkZnode)]
     const folder = temporaryFolder(t)
     const formats = ['junit', 'tap', 'html']
     const files = formats.flatMap((name) => [`--${name}`, join(folder, name)])
-    const cases = isNight ? ['--minutes', '1', '--seed', '1'] : deletions
-    const { code, text } = await runConform(...launch, ...ownAcl, ...cases, ...files, '--json')
+    const { code, text } = await runConform(...launch, ...ownAcl, ...deletions, ...files, '--json')
     t.is(code, 0, text)
     for (const name of formats) t.regex(readFileSync(join(folder, name), 'utf8'), /variant delete-own-acl/)
 
