@@ -40,7 +40,7 @@ export class EnsembleServer implements MemberContext {
   private readonly timers: ServerTimers
   private readonly configuration: FollowedConfiguration
   private readonly data: MemberData
-  private readonly history: MemberHistory
+  readonly history: MemberHistory
   private role: Role | undefined
   private at = life.initial
   private readonly loop = new EffectLoop<never>(() => {})

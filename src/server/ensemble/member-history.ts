@@ -54,6 +54,11 @@ export class MemberHistory {
     return this.stored.accepts(history ?? unnamedHistory)
   }
 
+  /** HISTORY-31: whether a leader also needs a quorum of a list that this server only remembers. */
+  get needsPreviousList(): boolean {
+    return this.configuration.previous.length > 0
+  }
+
   /** HISTORY-23 */
   needsSnapshot(leader: History | undefined): boolean {
     return leader !== undefined && diverges(this.own, leader)

@@ -109,9 +109,13 @@ export class SecondEnsemble {
    * (HISTORY-31), and one with later writes refuses a leader that the others have elected (HISTORY-22).
    */
   private restart(): void {
-    const hasLeader = this.members.some(({ server }) => server?.mode === 'leading')
-    const waiting = hasLeader ? [] : [...this.mayRefuse]
-    const refusing = hasLeader ? this.ahead.filter(({ server }) => server?.core === undefined) : []
+    const leader = this.members.find(({ server }) => server?.mode === 'leading')?.server
+    const waiting = leader
+      ? []
+      : [...this.mayRefuse].filter(({ server }) => server?.history.needsPreviousList)
+    const refusing = leader
+      ? this.ahead.filter(({ server }) => server?.isStarted && !server.history.accepts(leader.history.own))
+      : []
     this.mayRefuse.clear()
     for (const member of this.members) member.crash('kill')
     for (const member of waiting) this.override(member)
