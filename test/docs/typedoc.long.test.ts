@@ -24,9 +24,6 @@ test('npm run site: each module gets a summary and pages, without a warning', as
   const application = await Application.bootstrapWithPlugins(
     {
       options: join(checkout, 'typedoc.json'),
-      tsconfig: join(checkout, 'tsconfig.json'),
-      // The build has checked the types.
-      skipErrorChecking: true,
       validation: { notExported: true },
     },
     [new TypeDocReader(), new TSConfigReader()],

@@ -23,7 +23,7 @@ export function apiPages(checkout: string, signal: AbortSignal): (path: string) 
     isWriting = true
     // A run that is stopped must not leave half of the pages.
     const unfinished = `${folder}-${process.pid}`
-    const args = [typedoc, '--out', unfinished, '--skipErrorChecking', '--treatWarningsAsErrors', 'false']
+    const args = [typedoc, '--out', unfinished, '--treatWarningsAsErrors', 'false']
     execFile(process.execPath, args, { cwd: checkout, signal }, (error) => {
       isWriting = false
       try {
