@@ -25,7 +25,7 @@ const help = `npm run bench -- [ensemble | disks | large | tls | growth | overlo
   tls               the port for TLS beside the plain one
   growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
                     Its options are --only, for rows whose name contains TEXT, and --json
-  overload          three servers with 512 MB each take all abusive clients for --seconds (600); ends with 1 if they don't hold
+  overload          three servers take all abusive clients for --seconds (600); ends with 1 if they don't hold, or need much memory
   --quick           one round, short loads, cold servers, a tenth of the sessions and znodes
   --rounds N        rounds of each contender (5; disks: 3)
   --seconds N       how long each load is measured (3; disks: 1)

@@ -88,6 +88,7 @@ export class EnsembleContender {
   async leader(): Promise<number> {
     for (const until = Date.now() + timeout; ; await pause(50)) {
       const running = this.sids.filter((sid) => this.servers[sid - 1]!.isRunning)
+      if (running.length === 0) throw new Error(`${this.name}: all servers have exited`)
       const modes = await Promise.all(running.map(async (sid) => (await statusOf(this.portOf(sid)))?.mode))
       const leader = running[modes.indexOf('leader')]
       if (leader !== undefined && !modes.includes(undefined)) return leader

@@ -39,7 +39,7 @@ test('WIRE-87: each verdict fails the run, also if a server gives no answer', (t
   const fine = {
     sid: 1,
     isAlive: true,
-    peak: { resident: 1, data: 1 },
+    peak: 1,
     elections: 0,
     lostWrites: 0,
     polite: wellBehaved,
@@ -54,6 +54,7 @@ test('WIRE-87: each verdict fails the run, also if a server gives no answer', (t
   t.true(hasHeld(outcomeWith({})))
   for (const fault of [
     { isAlive: false },
+    { peak: 2 ** 30 },
     { elections: 1 },
     { elections: null },
     { lostWrites: 1 },

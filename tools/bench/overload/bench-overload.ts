@@ -1,5 +1,4 @@
-/** `npm run bench -- overload`: three servers with limited memory take all abusive clients at once (WIRE-84, WIRE-86, WIRE-87). */
-import { spawnSync } from 'node:child_process'
+/** `npm run bench -- overload`: three servers take all abusive clients at once, within a bound of memory (WIRE-84, WIRE-86, WIRE-87). */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
@@ -16,7 +15,6 @@ import { plantTree } from './abusive-tree.js'
 
 type Plan = Pick<BenchOptions, 'measureMs' | 'scale' | 'progress'>
 
-const dataLimit = 512 * 2 ** 20
 /** The usual timeouts of an ensemble. */
 const settings = [
   'tickTime=2000',
@@ -40,13 +38,11 @@ export async function benchOverload(
     throw new RangeError(
       `--only matches no abusive client; expected a part of: ${abusiveKinds.map(({ name }) => name).join('; ')}`,
     )
-  if (spawnSync('prlimit', ['--version']).status !== 0)
-    throw new Error('overload needs Linux and its command prlimit (package util-linux)')
+  if (process.platform !== 'linux') throw new Error("overload needs Linux, to read the servers' memory")
   const folder = new ScratchFolder('bench')
   const ensemble = await EnsembleContender.start('zoospec', folder.path, {
     settings,
-    command: (...words) =>
-      `${execCommand('prlimit', `--data=${dataLimit}`, '--core=0', ...words)} >${logName} 2>&1`,
+    command: (...words) => `${execCommand(...words)} >${logName} 2>&1`,
   })
   const wellBehaved: WellBehavedClient[] = []
   try {
@@ -121,10 +117,10 @@ async function follow(
     if (elapsed() - shown < progressEveryMs) continue
     shown = elapsed()
     const done = Object.values(await abusive.tallies()).reduce((sum, tally) => sum + tally.done, 0)
-    const peaks = memory.map(({ peak }) => bytes(peak.data)).join(', ')
+    const peaks = memory.map(({ peak }) => bytes(peak)).join(', ')
     const writes = wellBehaved.map(({ acknowledged }) => acknowledged.length).join(', ')
     progress(
-      `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak data ${peaks}; ${amount(done)} abusive requests done; well-behaved writes ${writes}`,
+      `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak memory ${peaks}; ${amount(done)} abusive requests done; well-behaved writes ${writes}`,
     )
   }
   return { seconds: elapsed() / 1000, tallies: await abusive.tallies() }

@@ -4,14 +4,14 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ask } from '../../../src/base/io/four-letter-words.js'
 import { connect } from '../../../src/client/io/connect.js'
-import type { ServerOutcome } from './overload-report.js'
 import { wellBehavedFolder } from './well-behaved-client.js'
 import { abusiveKinds } from './abusive-clients.js'
 import type { Tallies } from './abusive-process.js'
 
 /** Follows the memory of a process until it ends. */
 export class MemoryWatch {
-  peak: ServerOutcome['peak'] = { resident: 0, data: 0 }
+  /** Resident bytes. */
+  peak = 0
   isAlive = true
 
   constructor(private readonly pid: number) {}
@@ -19,11 +19,9 @@ export class MemoryWatch {
   sample(): void {
     try {
       const status = readFileSync(`/proc/${this.pid}/status`, 'utf8')
-      const read = (field: string): number =>
-        Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)![1]) * 1024
-      this.peak = { resident: read('VmHWM'), data: Math.max(this.peak.data, read('VmData')) }
+      this.peak = Number(/VmHWM:\s+(\d+)/.exec(status)![1]) * 1024
     } catch {
-      // A process that has ended has no such file, or no such fields.
+      // A process that has ended has no such file, or no such field.
       this.isAlive = false
     }
   }

@@ -7,8 +7,8 @@ import type { Tallies } from './abusive-process.js'
 export interface ServerOutcome {
   readonly sid: number
   readonly isAlive: boolean
-  /** Resident bytes, and the sampled size of the data segments, which `prlimit --data` limits. */
-  readonly peak: { readonly resident: number; readonly data: number }
+  /** The most bytes that were resident, which is what a container limits. */
+  readonly peak: number
   /** How often it looked for a leader after the load began. */
   readonly elections: number | null
   /** Writes that any server acknowledged, and that this one lacks. */
@@ -30,8 +30,11 @@ export interface OverloadOutcome {
   readonly warnings: Readonly<Record<string, number>>
 }
 
+const maxMemory = 512 * 2 ** 20
+
 const verdicts: Readonly<Record<string, (server: ServerOutcome) => boolean>> = {
   'no process dies': ({ isAlive }) => isAlive,
+  [`no server needs more than ${bytes(maxMemory)}`]: ({ peak }) => peak <= maxMemory,
   'no election happens': ({ elections }) => elections === 0,
   'each polite client keeps its session': ({ polite: wellBehaved }) => wellBehaved.hasSession,
   'no acknowledged write is lost': ({ lostWrites }) => lostWrites === 0,
@@ -44,19 +47,10 @@ export function overloadReport({ seconds, leader, servers, tallies, warnings }: 
   const idle = Object.keys(tallies).filter((kind) => tallies[kind]!.done === 0)
   return [
     ...formatTable(
-      [
-        'server',
-        'peak resident',
-        'peak data',
-        'elections',
-        'lost writes',
-        'polite writes',
-        'failed',
-        'longest',
-      ],
+      ['server', 'peak memory', 'elections', 'lost writes', 'polite writes', 'failed', 'longest'],
       servers.map(({ sid, peak, elections, lostWrites, polite: wellBehaved }) => [
         sid === leader ? `${sid} (leader)` : String(sid),
-        ...[peak.resident, peak.data].map(bytes),
+        bytes(peak),
         ...[elections, lostWrites, wellBehaved.writes, wellBehaved.failed].map((count) =>
           count === null ? 'unknown' : amount(count),
         ),
