@@ -77,6 +77,13 @@ const setUp = fc.record({
   given: fc.dictionary(ofOptions, option, { maxKeys: 2 }),
 })
 
+/** Only the start in the foreground moves the folder. */
+const movedInForeground = {
+  'zookeeper-env.sh': '',
+  'java.env': '[ "$1" = start-foreground ] && ZOOCFGDIR=$TOP/site\n',
+  given: {},
+}
+
 const ofTest = (pairs: readonly (readonly [string, string])[]) =>
   Object.fromEntries(pairs.filter(([key]) => key.startsWith('test.')))
 
@@ -117,7 +124,7 @@ ifInstalled(
   t.teardown(() => void (process.argv = argv))
 
   const counts = { read: 0, loaded: 0, refused: 0 }
-  for (const { given, ...scripts } of await fc.sample(setUp, { seed, numRuns })) {
+  for (const { given, ...scripts } of [movedInForeground, ...(await fc.sample(setUp, { seed, numRuns }))]) {
     for (const [name, text] of Object.entries(scripts)) write(`conf/${name}`, text)
     const env = { ...given, PATH: process.env['PATH'], JAVA_HOME: top, TOP: top, ZOOCFGDIR: `${top}/conf` }
     const direct = readSettings(env)

@@ -16,7 +16,7 @@ export const loaded = {
   scripts: 'ZOOSPEC_LOADED_SCRIPTS',
   folder: 'ZOOSPEC_LOADED_ZOOCFGDIR',
   file: 'ZOOSPEC_LOADED_ZOOCFG',
-  /** The file and all options, if the scripts get the argument `start-foreground`. */
+  /** The folder, the file and then all options, on separate lines, if the scripts get the argument `start-foreground`. */
   inForeground: 'ZOOSPEC_LOADED_FOREGROUND',
 } as const
 
@@ -57,7 +57,7 @@ export function formatLoadingCommand(
       : []),
     'set +eu -f; IFS=',
   ].join('; ')
-  const report = `echo $ZOOCFG ${passedOptions.map((name) => `$${name}`).join(' ')}; printenv ${readByJava.join(' ')}`
+  const report = `echo $ZOOCFGDIR; echo $ZOOCFG; echo ${passedOptions.map((name) => `$${name}`).join(' ')}; printenv ${readByJava.join(' ')}`
   const passed = [
     `${loaded.folder}=$ZOOCFGDIR ${loaded.file}=$ZOOCFG ${loaded.inForeground}=$foreground`,
     assign(loaded.scripts, [debian, apache].flatMap((scripts) => scripts?.files ?? []).join(delimiter)),

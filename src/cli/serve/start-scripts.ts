@@ -111,8 +111,10 @@ function rejectUnpassed(
 function rejectOtherStart(given: Environment): void {
   const other = given[loaded.inForeground]
   if (other === undefined) return
-  const own = [loaded.file, ...passedOptions, ...readByJava].map((name) => given[name] ?? '').join(' ')
-  if (filterOptions(`@${own}`).join(' ') !== filterOptions(`@${other}`).join(' '))
+  const own = [loaded.folder, loaded.file, ...passedOptions, ...readByJava].map((name) => given[name] ?? '')
+  const effectOf = ([folder, file, ...options]: readonly string[]): string =>
+    [folder, file, ...filterOptions(options.join(' '))].join('\n')
+  if (effectOf(own) !== effectOf(other.split('\n')))
     throw new ConfigError(
       `${given[loaded.scripts]}: the settings for "zkServer.sh start" differ from those for "start-foreground", and either may restrict access; expected the same for both`,
     )
