@@ -223,6 +223,13 @@ test.serial(
 )
 
 test.serial(
+  'an operator makes no server the sole voter that has missed an epoch (RECONFIGURATION-53)',
+  async (t) => {
+    t.is((await runSchedule(drawOperator(18021714))).violation, undefined)
+  },
+)
+
+test.serial(
   'RECONFIGURATION-56: a drawn operator leaves one ensemble, with all acknowledged writes',
   async (t) => {
     t.timeout(60_000 * (seeds + 1))

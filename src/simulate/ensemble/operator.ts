@@ -190,15 +190,21 @@ export class Operator {
     )
   }
 
-  /** RECONFIGURATION-53: other voters are safe if all servers stop at once, and each new voter has every committed write. */
+  /**
+   * RECONFIGURATION-53: other voters are safe if all servers stop at once, and each new voter has every committed write
+   * and the latest epoch.
+   */
   private overrideAll(list: EnsembleConfig): void {
     const { members, active } = this.ensemble
+    const epochOf = ({ server }: SimulatedMember) => (server?.isStarted ? server.epochs.accepted : 0)
+    const isLatest = (member: SimulatedMember) =>
+      this.ensemble.hasAllWrites(member) && members.every((other) => epochOf(other) <= epochOf(member))
     const isReady = (member: SimulatedMember) =>
       member.server?.core !== undefined &&
       member.kept.pending === undefined &&
       member.fullFiles === undefined &&
       versionOf(member.kept.active) === versionOf(members[0]!.kept.active) &&
-      (!verifierOf(list).isVoter(member.sid) || this.ensemble.hasAllWrites(member))
+      (!verifierOf(list).isVoter(member.sid) || isLatest(member))
     if (!members.every(isReady)) return
     this.count('override of all servers')
     for (const member of members) member.crash('kill')
