@@ -138,6 +138,19 @@ test.serial(
   },
 )
 
+test.serial(
+  'ELECTION-22: an empty member counts the notification that shows its ensemble to be old',
+  async (t) => {
+    const vote = { leader: 2, zxid: 1, peerEpoch: 1 }
+    const commands: Program['commands'] = [
+      { type: 'LOOK', history: { ...fresh, origin: 'empty' } },
+      { type: 'NOTIFICATION', from: 2, state: 'leading', vote, round: 1 },
+      { type: 'NOTIFICATION', from: 3, state: 'following', vote, round: 1 },
+    ]
+    await t.notThrowsAsync(compareMember({ ensemble: three, sid: 1, commands }, new ProgramCoverage()))
+  },
+)
+
 test.serial('state, vote, round and messages are the spec’s after every event', async (t) => {
   const compare = (program: Program) => compareVotes(program, new ProgramCoverage())
   const numRuns = Number(process.env['COMPARE_RUNS'] ?? runs(5000))

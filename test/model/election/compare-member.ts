@@ -124,7 +124,10 @@ class MemberModel {
     const looksNow = state === 'looking' && (lastState.get(from) ?? 'looking') !== 'looking'
     const before = spec.standing
     lastState.set(from, state)
+    const { presumesNew } = spec
     this.observe(spec.run(heard))
+    // ELECTION-22: the new round gets the notification too.
+    if (presumesNew && !spec.presumesNew) this.observe(spec.run(heard))
     // A new vote or round has just been sent to everybody.
     const isUnchanged = spec.standing.vote === before.vote
     const last = this.lastSent.get(from)

@@ -66,6 +66,11 @@ export class SpecServer {
     return this.at.value.startsWith('looking')
   }
 
+  /** ELECTION-22 */
+  get presumesNew(): boolean {
+    return this.at.context.own.origin === 'empty'
+  }
+
   /** @returns what the server must do, in order */
   run(command: Command): readonly Observation[] {
     this.trace = []
