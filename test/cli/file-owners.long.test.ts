@@ -54,10 +54,11 @@ async function prepare(t: ExecutionContext) {
     await ended
     return undefined
   }
+  /** A kill can fall between the creation of a file and the change of its owner, which leaves it empty. */
   const ofRoot = () =>
     readdirSync(top, { recursive: true, encoding: 'utf8' }).filter((name) => {
       const stats = lstatSync(join(top, name))
-      return stats.uid === 0
+      return stats.uid === 0 && !(stats.isFile() && stats.size === 0 && name.includes('tmp'))
     })
   return { top, dataDir, folder: join(dataDir, 'version-2'), serve, ofRoot }
 }
@@ -89,6 +90,15 @@ asRoot('the folders of a local ensemble belong to the owner of --data-dir', asyn
 asRoot('the lock of root’s killed server keeps no other user out', async (t) => {
   const { serve } = await prepare(t)
   t.is(await serve(), undefined)
+  t.is(await serve(service), undefined)
+})
+
+asRoot('the temporary files of root’s killed server keep no other user out', async (t) => {
+  const { folder, serve } = await prepare(t)
+  t.is(await serve(), undefined)
+  const names = readdirSync(folder).filter((name) => !name.includes('.'))
+  for (const name of names) writeFileSync(join(folder, `${name}.tmp`), '', { mode: 0o600 })
+  t.true(names.includes('committed'))
   t.is(await serve(service), undefined)
 })
 

@@ -66,10 +66,18 @@ function ignoreUnsupported(error: unknown): void {
   if (!['EPERM', 'EINVAL', 'ENOTSUP', 'ENOSYS'].includes(code)) throw error
 }
 
+/** What root leaves if it is killed before it has handed a new file over. Another user can't write to it, but can replace it. */
+const isAbandoned = (stats: Stats | undefined): boolean =>
+  !isRoot() && stats?.isFile() === true && stats.uid === 0 && stats.size === 0
+
 /** Creates or empties a file. Root must not follow a link of the heir, or it would hand over the target. @returns its descriptor */
 export function createFileSync(path: string, mode = privateMode): number {
   const heir = existsSync(dirname(path)) ? findHeir(path) : undefined
-  if (heir === undefined) return explainingOwner(() => openSync(path, 'w', mode))
+  if (heir === undefined)
+    return explainingOwner(() => {
+      if (isAbandoned(lstatSync(path, { throwIfNoEntry: false }))) rmSync(path)
+      return openSync(path, 'w', mode)
+    })
   rmSync(path, { force: true })
   const fd = openSync(path, 'wx', mode)
   handOver(fd, heir)
@@ -79,7 +87,11 @@ export function createFileSync(path: string, mode = privateMode): number {
 /** Like {@link createFileSync}, for a serving server, which a hung disk must not block. */
 export async function createFile(path: string): Promise<number> {
   const heir = isRoot() ? await fs.promises.stat(dirname(path)).then(heirIn, () => undefined) : undefined
-  if (heir === undefined) return promisify(fs.open)(path, 'w', privateMode).catch(rethrowWithOwner)
+  if (heir === undefined) {
+    if (await fs.promises.lstat(path).then(isAbandoned, () => false))
+      await fs.promises.rm(path).catch(rethrowWithOwner)
+    return promisify(fs.open)(path, 'w', privateMode).catch(rethrowWithOwner)
+  }
   await fs.promises.rm(path, { force: true })
   const fd = await promisify(fs.open)(path, 'wx', privateMode)
   await promisify(fs.fchown)(fd, heir.uid, heir.gid).catch(ignoreUnsupported)
