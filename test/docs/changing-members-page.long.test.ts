@@ -20,13 +20,13 @@ test('the table has at least eight procedures', (t) => t.true(rows.length >= 8))
 const large = ['three-to-five-at-once', 'three-to-five-by-kubernetes']
 
 for (const [, name = '', , , ours = ''] of rows.filter(([, each]) => isNight || !large.includes(each!)))
-  test(`${name} with zoospec's servers: ${ours}`, async (t) => {
+  test.serial(`${name} with zoospec's servers: ${ours}`, async (t) => {
     t.timeout(600_000)
     t.is((await verdictOf(shipped(name), { zoospec: true }))[0], ours === 'safe' ? 'holds' : rules[ours]!)
   })
 
 for (const [, name = '', result = '', steps = ''] of rows)
-  test(`${name}: ${result}`, async (t) => {
+  test.serial(`${name}: ${result}`, async (t) => {
     t.timeout(600_000)
     const rule = rules[result]
     t.deepEqual(await verdictOf(shipped(name)), rule === undefined ? ['holds', 0] : [rule, Number(steps)])
