@@ -7,6 +7,7 @@ import type { Znode } from '../core/tree/znode.js'
 import { compareBehind } from './behind.js'
 import { maxZnodes } from './files/read-writes.js'
 import { findUnshown } from './abandoned-logs.js'
+import { findUnshownInSnapshots } from './abandoned-snapshots.js'
 import { findLoggedAfter, findUnserved, type UnservedChange } from './ledger.js'
 import type { ServerScan } from './files/scan-server.js'
 import { replay, type ReplayResult, type ReplayPlan } from './replay.js'
@@ -85,7 +86,9 @@ export function compareServers(
     for (const { server } of compared)
       if (!states.has(server.name)) states.set(server.name, stateOf(reference!.get(path)))
   const storedMembers = Buffer.from(reference?.get(configPath)?.data ?? []).toString()
-  const unshown = reference ? servers.flatMap((server) => findUnshown(reference, server, plan)) : []
+  const unshown = [findUnshown, findUnshownInSnapshots].flatMap((find) =>
+    reference ? servers.flatMap((server) => find(reference, server, plan)) : [],
+  )
   const ledger = { unserved, unshown, loggedAfter: findLoggedAfter(plan) }
   const znodes = reference?.size ?? 0
   let maxDataLength = 0

@@ -102,12 +102,12 @@ function unservedOfSnapshot(tree: DataTree, servers: readonly ServerScan[], plan
   const found: [string, UnservedChange][] = []
   const base = baseSnapshot(servers, plan)
   if (base === undefined) return found
-  const isIntact = visitSnapshot(base, plan.reading, (path, { czxid, mzxid, ephemeralOwner }) => {
+  const trailer = visitSnapshot(base, plan.reading, (path, { czxid, mzxid, ephemeralOwner }) => {
     if (!isDigested(path) || ephemeralOwner !== 0n || mzxid > base.zxid || plan.history.excludes(mzxid))
       return
     const node = tree.get(path)
     if (node === undefined) found.push([path, { op: 'create', zxid: czxid }])
     else if (node.mzxid < mzxid) found.push([path, { op: 'setData', zxid: mzxid }])
   })
-  return isIntact ? found : []
+  return trailer === undefined ? [] : found
 }

@@ -83,6 +83,11 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     'is not the same on servers 1 and 3 as on server 2',
   ],
   'a server has logged writes to znodes that it lacks': [250_061_239, 27, 'lacks the writes from'],
+  'another ensemble’s server has followed by DIFF, until a SNAP replaced its tree': [
+    90_108_431,
+    18,
+    'files of server 1 have a change of /w315609182-1',
+  ],
 }
 
 for (const [what, [seed, lostWrites, words]] of Object.entries(rare))

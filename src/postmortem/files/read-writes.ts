@@ -5,6 +5,7 @@ import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
 import type { NamedFile } from '../../server/storage/names.js'
 import { feed, snapshotChunks } from '../../server/storage/snapshot/read-snapshot.js'
+import type { Trailer } from '../../server/storage/snapshot/snapshot-format.js'
 import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
 import { byZxid, contains, type Range } from '../ranges.js'
 import { changeOf, partsOf } from '../znode-stories.js'
@@ -58,22 +59,24 @@ export const snapshotsOf = (servers: readonly ServerScan[]) =>
     )
     .sort((a, b) => byZxid(a.zxid, b.zxid))
 
-/** @returns whether the snapshot is intact. If not, the visited znodes may be garbage */
+/** @returns undefined if the snapshot is damaged. The visited znodes may then be garbage */
 export function visitSnapshot(
   file: NamedFile & { server: ServerScan },
   options: ReadOptions,
   visit: Visitor,
-) {
+): Trailer | undefined {
   const { server, name, zxid } = file
   const visitor = (path: string, node: StoredZnode) => void visit(path || '/', node, server)
   const intake = new SnapshotIntake(zxid, { extendedTypes: true }, Infinity, 'file', visitor)
   try {
     const segments = snapshotChunks(server.disk, inFolder(server.snapshots, name), options.compression)
     const steps = feed(intake, segments)
-    while (steps.next().done !== true);
-    return true
+    for (;;) {
+      const step = steps.next()
+      if (step.done === true) return step.value
+    }
   } catch (error) {
     noteBadSnapshot(server, name, error)
-    return false
+    return undefined
   }
 }
