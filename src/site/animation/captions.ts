@@ -24,19 +24,10 @@ export interface Caption {
   readonly beginning?: Caption
 }
 
+/** What happens to servers and links from outside. It is never a later step of an earlier passage. */
+const faults: ReadonlySet<string> = new Set(['crash', 'start', 'cut', 'heal', 'silence', 'hear'])
 /** Passages that start a new episode, such as a crash. After one, passages that already had a caption get a new one. */
-const causes: ReadonlySet<string> = new Set([
-  'crash',
-  'start',
-  'cut',
-  'heal',
-  'silence',
-  'hear',
-  'asked',
-  'timeout',
-  'stopped',
-  'lost',
-])
+const causes: ReadonlySet<string> = new Set([...faults, 'asked', 'timeout', 'stopped', 'lost'])
 /** The passages of an election, which a `brief` section merges into one caption. */
 const ofRecovery: ReadonlySet<string> = new Set([
   'lost',
@@ -68,7 +59,7 @@ export function captionsOf(frames: readonly Frame[], sections: readonly Section[
       continue
     }
     if (id === undefined || causes.has(id) || isNewSection) told = new Set()
-    if (id !== undefined) told.add(id)
+    if (id !== undefined && !faults.has(id)) told.add(id)
     // Its followers notice at once that a leader has stopped.
     if (id === 'stopped') told.add('lost')
     groups.push({ id, frames: [frame] })

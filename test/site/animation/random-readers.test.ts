@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { Random } from '../../../src/base/random/random.js'
+import { captionsOf } from '../../../src/site/animation/captions.js'
 import type { Story } from '../../../src/site/animation/chapters/chapter.js'
 import { chapters } from '../../../src/site/animation/chapters/index.js'
 import { EnsembleAnimation } from '../../../src/site/animation/ensemble/ensemble-animation.js'
@@ -105,3 +106,13 @@ for (const [id, did] of [
     const story = chapters.find((chapter) => chapter.id === id)!.tell()
     t.deepEqual(findImpossibleClaims(playerAt(story, new URLSearchParams({ did }))), [])
   })
+
+test('a crash gets its own caption, also if the last fault was a crash', (t) => {
+  const story = chapters.find(({ id }) => id === 'better-vote')!.tell()
+  const did = '0.01:crash 2;6.48:crash 5;18.53:crash 4'
+  const { frames, scenes } = playerAt(story, new URLSearchParams({ did }))
+  const crashed = captionsOf(frames, [...scenes]).flatMap(
+    ({ text }) => /^Server (\d) crashes/.exec(text)?.[1] ?? [],
+  )
+  t.deepEqual(crashed, ['2', '5', '4'])
+})
