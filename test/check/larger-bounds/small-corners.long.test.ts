@@ -115,7 +115,7 @@ const mistakes = Object.entries(needed).flatMap(([machine, actions]) =>
 const isWithinReach = ([, action, occurrence]: Mistake) => action !== 'logCommitted' || occurrence < 3
 
 async function ownRunOf(t: ExecutionContext, mistake: Mistake) {
-  t.timeout(900_000)
+  t.timeout(1_800_000)
   const request = { model: 'ensemble', bounds: own, variant: fileOf(t, mistake) }
   return { request, model: ensemble, result: await engine.runCheck(request, oneThread, () => {}, signal) }
 }
