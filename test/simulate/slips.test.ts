@@ -23,12 +23,13 @@ test.serial(
   },
 )
 
-test.serial(
-  'the servers that are emptied in the end follow the kept one, whatever it had voted for',
-  async (t) => {
-    t.is((await runSlips(18025328)).violation, undefined)
-  },
-)
+for (const [when, seed] of [
+  ['whatever it had voted for', 18025328],
+  ['if it had no vote under its last leader, but has an override', 18021742],
+] as const)
+  test.serial(`the servers that are emptied in the end follow the kept one, ${when}`, async (t) => {
+    t.is((await runSlips(seed)).violation, undefined)
+  })
 
 for (const [id, seed, rule] of [
   ['start-without-the-marked-change', 2, 'HISTORY-80'],

@@ -67,6 +67,11 @@ export class Machine {
     return this.standalone === undefined ? (this.member.server?.mode ?? 'down') : 'standalone'
   }
 
+  /** HISTORY-31b: whether the running member had no vote under its last leader, so that it votes as if it had no data. */
+  get isNewVoter(): boolean {
+    return this.member.server!['options'].configuration.isNewVoter(BigInt(this.sid))
+  }
+
   start(list = this.list): void {
     this.list = list
     this.hasRefused = false

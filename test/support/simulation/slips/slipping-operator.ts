@@ -3,7 +3,7 @@
  * servers from an old copy, and changes lists in any order. Half of the runs change only lists, and must lose no write at all.
  */
 import { Random } from '../../../../src/base/random/random.js'
-import { declareNew } from '../../../../src/simulate/ensemble/data-folder.js'
+import { chooseList, declareNew } from '../../../../src/simulate/ensemble/data-folder.js'
 import { describe, Violation } from '../../../../src/simulate/ensemble/oracle/violation.js'
 import { create } from '../../requests.js'
 import { hostOf, SimulatedMachines } from '../simulated-machines.js'
@@ -190,11 +190,13 @@ class SlippingOperator {
 
   private async keepOne(): Promise<void> {
     const kept = this.all.find(({ isUp, served }) => isUp && served.size > 0)
-    this.tell(`empty all but ${kept?.sid ?? 'none'}`)
+    const needsOverride = kept?.isNewVoter === true
+    this.tell(`empty all but ${kept?.sid ?? 'none'}${needsOverride ? ', and override its lists' : ''}`)
     const others = this.all.filter((machine) => machine !== kept)
     // The kept server restarts too, because it may still vote for the data that another one had.
     for (const machine of this.all) await this.stop(machine)
     for (const machine of others) machine.empty()
+    if (needsOverride) chooseList(kept.member.disk)
     kept?.start(sids)
     await this.startAsNew(others)
   }
