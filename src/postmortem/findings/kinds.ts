@@ -95,7 +95,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
       'PROOF-41',
       `files of ${who} have ${path ? `a change of ${path}` : zxids}, which the newest tree doesn't show`,
     ),
-    doubt: 'it may be uncommitted or undone, and the logs that would tell are purged',
+    doubt: 'no remaining log tells whether it was uncommitted, undone or lost',
   }),
   minority: ({ who, zxids, holders }) => ({
     rule: 'PROOF-41',
