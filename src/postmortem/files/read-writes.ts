@@ -4,7 +4,7 @@ import type { StoredZnode } from '../../core/tree/znode.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
 import type { NamedFile } from '../../server/storage/names.js'
-import { feed, snapshotChunks } from '../../server/storage/snapshot/read-snapshot.js'
+import { feedAll, snapshotChunks } from '../../server/storage/snapshot/read-snapshot.js'
 import type { Trailer } from '../../server/storage/snapshot/snapshot-format.js'
 import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
 import { byZxid, contains, type Range } from '../ranges.js'
@@ -70,11 +70,7 @@ export function visitSnapshot(
   const intake = new SnapshotIntake(zxid, { extendedTypes: true }, Infinity, 'file', visitor)
   try {
     const segments = snapshotChunks(server.disk, inFolder(server.snapshots, name), options.compression)
-    const steps = feed(intake, segments)
-    for (;;) {
-      const step = steps.next()
-      if (step.done === true) return step.value
-    }
+    return feedAll(intake, segments)
   } catch (error) {
     noteBadSnapshot(server, name, error)
     return undefined

@@ -120,15 +120,13 @@ interface LoadedSnapshot {
 /** Reads the tree and the sessions of a snapshot. @throws Error or MarshallingError if it is damaged */
 export function readSnapshot(chunks: Iterable<Buffer>, options: TreeOptions, zxid: Zxid): LoadedSnapshot {
   const intake = new SnapshotIntake(zxid, options, Infinity, 'file')
-  const steps = feed(intake, chunks)
-  let step = steps.next()
-  while (step.done !== true) step = steps.next()
+  const trailer = feedAll(intake, chunks)
   const { tree, sessions } = intake
-  const { digest } = step.value
+  const { digest } = trailer
   // FILES-46: a fuzzy snapshot may have writes after its digest's zxid. A mismatch then proves nothing, and the check is skipped.
   const differs = tree.digest !== undefined && digest?.zxid === zxid && digest.digest !== tree.digest.value
   if (!differs || newestZxid(tree, zxid) === zxid) tree.digest?.loaded(zxid, digest)
-  return { tree, sessions, trailer: step.value }
+  return { tree, sessions, trailer }
 }
 
 /** The newest zxid in the Stats of a tree. */
@@ -137,6 +135,14 @@ export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
   for (const [, { czxid, mzxid, pzxid }] of tree.entries())
     for (const zxid of [czxid, mzxid, pzxid]) if (zxid > found) found = zxid
   return found
+}
+
+/** Feeds a file to an intake without a pause. */
+export function feedAll(intake: SnapshotIntake, chunks: Iterable<Buffer>): Trailer {
+  const steps = feed(intake, chunks)
+  let step = steps.next()
+  while (step.done !== true) step = steps.next()
+  return step.value
 }
 
 /** Feeds a file to an intake chunk by chunk; the caller may do other work in between. */
