@@ -7,8 +7,8 @@
  * index in the table, and a step by a number, its code.
  */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
-import type { Finding } from '../model/findings.js'
-import { initialIndex, goalViolation, unreachableStates, neverServed } from './goal-reachability.js'
+import { type Finding, goalViolation } from '../model/findings.js'
+import { initialIndex, unreachableStates, neverServed } from './goal-reachability.js'
 import { loopFrom } from './loop-from.js'
 import { type RebuiltPath, pathTo } from './path-to-state.js'
 import { confirmed, notReplayed } from '../replay/confirmed.js'

@@ -7,7 +7,6 @@
  * pass over them, writes into the shared array `marks`, and returns the number of states that it has newly marked. `aim`
  * selects which states it looks for.
  */
-import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
 import { atStandstill, passingAims, reachesGoal } from './edge-log.js'
 import { depthOf } from './path-to-state.js'
@@ -77,13 +76,5 @@ export const initialIndex = (visitedSet: VisitedSet): number =>
 export function neverServed({ goal }: AnyModel): Violation {
   const found =
     'no reachable state has served all that clients may ask for: requests are refused or forgotten'
-  return { kind: 'goal', rule: goal?.rule ?? '', name: goal?.name ?? 'the goal', found }
-}
-
-/** The violation for a state that can't reach the goal. */
-export function goalViolation(model: AnyModel, state: unknown): Violation {
-  const { goal } = model
-  const found =
-    goal?.lacks?.(state) ?? `only faults can lead to the goal from here: ${tellState(model, state)}`
   return { kind: 'goal', rule: goal?.rule ?? '', name: goal?.name ?? 'the goal', found }
 }

@@ -11,11 +11,10 @@
 import { Random } from '../../base/random/random.js'
 import { differenceMark } from '../coverage/coverage.js'
 import type { Violation } from '../model/counterexample.js'
-import { brokenIn, type BrokenPath, deadlock, thrown } from '../model/findings.js'
+import { brokenIn, type BrokenPath, deadlock, goalViolation, thrown } from '../model/findings.js'
 import type { Space } from '../model/space.js'
 import { Column, Pool, TupleTable } from '../values/int-tables.js'
 import { findTrap } from './find-trap.js'
-import { goalViolation } from './goal-reachability.js'
 
 const noParent = -1
 

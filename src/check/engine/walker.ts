@@ -12,12 +12,11 @@
  * the walk is random from its end.
  */
 import type { Violation } from '../model/counterexample.js'
-import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
+import { brokenIn, deadlock, goalViolation, thrown, type BrokenPath } from '../model/findings.js'
 import { hashText } from '../values/fingerprint.js'
 import { Random } from '../../base/random/random.js'
 import { TupleTable } from '../values/int-tables.js'
 import { findTrap, isGoalOrExcused, isSmallFailover } from './find-trap.js'
-import { goalViolation } from './goal-reachability.js'
 import type { Move, Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
 

@@ -1,10 +1,9 @@
 /** The random simulation of `zoospec check --walk`: runs seeded random walks on one or more threads, and shrinks their counterexamples. */
 import { rateMeter } from './memory.js'
 import { startThread } from './start-thread.js'
-import { keyOf } from '../model/findings.js'
+import { goalViolation, keyOf } from '../model/findings.js'
 import { makeSpace } from './make-space.js'
 import { counterexampleAlong } from '../engine/explain-findings.js'
-import { goalViolation } from '../engine/goal-reachability.js'
 import { loopFrom } from '../engine/loop-from.js'
 import { minimize } from '../engine/minimize.js'
 import { confirmed } from '../replay/confirmed.js'

@@ -1,4 +1,4 @@
-/** Builds the model checker's `Violation` records: for a violated invariant, a deadlock, or an exception in the model. */
+/** Builds the model checker's `Violation` records: for a violated invariant, a deadlock, an unreachable goal, or an exception in the model. */
 import { formatPart } from './changes.js'
 import type { Violation } from './counterexample.js'
 import { formatErrorPlace } from './error-place.js'
@@ -48,6 +48,14 @@ export function deadlock(model: AnyModel, state: unknown): Violation {
     name: 'every state must have a next step',
     found: tellState(model, state),
   }
+}
+
+/** The violation for a state that can't reach the goal. */
+export function goalViolation(model: AnyModel, state: unknown): Violation {
+  const { goal } = model
+  const found =
+    goal?.lacks?.(state) ?? `only faults can lead to the goal from here: ${tellState(model, state)}`
+  return { kind: 'goal', rule: goal?.rule ?? '', name: goal?.name ?? 'the goal', found }
 }
 
 /** The violation for an exception in a function of the model. Throws errors about the checker's own memory again. */

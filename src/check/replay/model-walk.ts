@@ -2,7 +2,7 @@
 import { isOver } from '../coverage/exemptions.js'
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Counterexample, ModelRequest, PathStep, Violation } from '../model/counterexample.js'
-import { allBrokenIn, deadlock, thrown } from '../model/findings.js'
+import { allBrokenIn, deadlock, goalViolation, thrown } from '../model/findings.js'
 import type { Model } from '../model/model.js'
 import type { ShownState } from '../model/shown.js'
 import type { AnyModel } from '../model/space.js'
@@ -198,9 +198,7 @@ export function counterexampleFrom<State, Action>(
   const named = pathWithNames(model, first, actions)
   if (named !== null) {
     const own = { ...request, bounds: { ...request.bounds, ...named.bounds } }
-    const again = allBrokenIn(named.model, named.end)
-    const found = again.find(({ rule, name }) => rule === violation.rule && name === violation.name)
-    return counterexampleFrom(named.model, own, named.first, named.actions, found ?? violation)
+    return counterexampleFrom(named.model, own, named.first, named.actions, withNames(violation, named))
   }
   const walk = new ModelWalk(model, first)
   const { steps, refusal } = walk.take(actions)
@@ -251,6 +249,18 @@ function pathWithNames<State, Action>(
     end = model.next(end, found)
   }
   return { bounds, model, first, actions: taken, end }
+}
+
+/** Describes a violation again, with the names that the processes have on the path. */
+function withNames<State, Action>(
+  violation: Violation,
+  { model, actions, end }: NamedPath<State, Action>,
+): Violation {
+  if (violation.kind === 'deadlock') return deadlock(model, end)
+  // A goal that fails without any step may be one that no state serves, which describes no state.
+  if (violation.kind === 'goal' && actions.length > 0) return goalViolation(model, end)
+  const isSame = ({ rule, name }: Violation) => rule === violation.rule && name === violation.name
+  return allBrokenIn(model, end).find(isSame) ?? violation
 }
 
 /** How many fields differ. Several actions can lead to the same state; the nearest one is described. */

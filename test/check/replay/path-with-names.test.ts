@@ -1,7 +1,9 @@
 /** With symmetry, a counterexample still uses one name for a connection in all steps. */
 // runner: computes, large
 import test from 'ava'
+import { check } from '../../../src/check/io/check.js'
 import { engine } from '../../../src/check/io/engine.js'
+import { formatPart } from '../../../src/check/model/changes.js'
 import { retrace } from '../../../src/check/run/retrace.js'
 import { fileURLToPath } from 'node:url'
 
@@ -21,4 +23,13 @@ test('a step changes the connection that it names, and the path replays', async 
   t.is(loss!.text, `${name} is lost`)
   t.is(counterexample.violation.found, `${name} is lost`)
   t.regex(JSON.stringify(counterexample.end?.[name!]), /data standard/)
+})
+
+test('an unreachable goal calls each client what the steps call it', async (t) => {
+  t.timeout(120_000)
+  const options = { model: 'lock', variant: 'spec/variants/kazoo-170.ts', bounds: { clients: 2 } }
+  const { violation, end } = (await check(options)).counterexamples[0]!
+  t.is(violation.kind, 'goal')
+  for (const client of ['client 1', 'client 2'])
+    t.true(violation.found.includes(`${client}: ${formatPart(end![client]!)}`), violation.found)
 })
