@@ -1,4 +1,5 @@
 /** The JSON calls, answers and events between the client suite and the adapter of a library ([format](../../../docs/testing-a-client.md)). */
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { formatError } from '../../compare/traces/format-event.js'
 
 interface PathArgument {
@@ -53,6 +54,13 @@ export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>):
 
 export const isUnsupported = (answer: Answer | undefined): boolean =>
   answer?.type === 'error' && answer.error === 'unsupported'
+
+/** The errors of a call whose connection is lost. Apache's C client reports OperationTimeout if its own read timeout ended it. */
+export const lossErrors: readonly unknown[] = [ErrorCode.ConnectionLoss, ErrorCode.OperationTimeout]
+
+/** Whether the client reports that it has lost the call's connection. */
+export const isLost = (answer: Answer): boolean =>
+  answer.type === 'error' && lossErrors.includes(answer.error)
 
 export const create = (path: string, data = '', ephemeral = false): Call => ({
   op: 'create',

@@ -18,7 +18,16 @@ import { waitUntil } from '../suite/wait-until.js'
 import { DeviationError } from '../suite/oracle/deviation.js'
 import { SkippedCase } from '../suite/scripted-cases.js'
 import type { Choice } from '../suite/result.js'
-import { type Answer, type Call, create, errorOf, exists, isUnsupported } from './calls.js'
+import {
+  type Answer,
+  type Call,
+  create,
+  errorOf,
+  exists,
+  isLost,
+  isUnsupported,
+  lossErrors,
+} from './calls.js'
 import { Adapter, type Settings } from './io/adapter.js'
 import { CaseServers, readTransactions } from './io/case-servers.js'
 import { FaultProxy } from './io/fault-proxy.js'
@@ -226,11 +235,11 @@ export class ClientStage {
   async perform(rule: string, ...calls: readonly Call[]): Promise<void> {
     for (const call of calls) {
       const answer = await this.ask(call, rule)
-      if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss)
+      if (answer.type === 'error' && isLost(answer))
         this.deviates(
           rule,
           `loses-connection ${call.op}`,
-          `${call.op} fails with ConnectionLoss on a healthy server`,
+          `${call.op} fails with ${errorOf(answer)} on a healthy server`,
           ["the server's answer"],
         )
     }
@@ -262,12 +271,8 @@ export class ClientStage {
     return this.expectResult(call, answer, rule)
   }
 
-  /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing the errors to retry */
-  async lastingAnswer(
-    call: Call,
-    rule: string,
-    passing: readonly unknown[] = [ErrorCode.ConnectionLoss],
-  ): Promise<Answer> {
+  /** Repeats a call while its connection is lost, as applications do. @param passing the errors to retry */
+  async lastingAnswer(call: Call, rule: string, passing: readonly unknown[] = lossErrors): Promise<Answer> {
     let answer: Answer | undefined
     const look = async (): Promise<Answer | undefined> => {
       if (answer !== undefined) await this.pause(100)

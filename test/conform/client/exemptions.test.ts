@@ -57,12 +57,13 @@ for (const [when, end, outcome, isAlive] of endings)
     t.is(result.deviation?.code, outcome === 'failed' ? 'no-reconnect' : undefined)
   })
 
-/** Starts a case with an adapter whose calls fail with these errors. */
-async function startWith(...errors: readonly number[]): Promise<void> {
+/** Starts a case with an adapter whose calls fail with these errors, and then runs its script. */
+async function startWith(errors: readonly number[], run?: ClientCase['run']): Promise<void> {
   const answers = errors.map((error, at) => `read call; echo '${JSON.stringify({ id: at + 1, error })}'`)
   const stage = new ClientStage({ ...options, command: [...answers, options.command].join('; ') })
   try {
     await stage.start(await stage.proxy())
+    await run?.(stage)
   } finally {
     stage.finishMeasuring()
     await stage.clear()
@@ -70,6 +71,19 @@ async function startWith(...errors: readonly number[]): Promise<void> {
 }
 
 onPosix(test.serial)('a create may find its znode only if the suite has repeated it', async (t) => {
-  await t.notThrowsAsync(startWith(ErrorCode.ConnectionLoss, ErrorCode.NodeExists))
-  await t.throwsAsync(startWith(ErrorCode.NodeExists), { message: /create fails/ })
+  await t.notThrowsAsync(startWith([ErrorCode.ConnectionLoss, ErrorCode.NodeExists]))
+  await t.throwsAsync(startWith([ErrorCode.NodeExists]), { message: /create fails/ })
 })
+
+for (const name of ['ConnectionLoss', 'OperationTimeout'] as const)
+  onPosix(test.serial)(
+    `a call that fails with ${name} is repeated, unless the server is healthy`,
+    async (t) => {
+      const started = [ErrorCode[name], ErrorCode.NodeExists]
+      await t.notThrowsAsync(startWith(started))
+      await t.throwsAsync(
+        startWith([...started, ErrorCode[name]], (stage) => stage.perform('CLIENT-66', getData('/a'))),
+        { message: new RegExp(`fails with ${name} on a healthy server`) },
+      )
+    },
+  )

@@ -1,7 +1,6 @@
 /** Test cases of `zoospec conform client` for unexpected replies: unknown numbers, and malformed, truncated or very long frames. */
-import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { writeNotification } from '../../../core/wire/index.js'
-import { getChildren, getData } from '../calls.js'
+import { getChildren, getData, isLost } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import { encode } from '../io/proxy-connection.js'
 import { sessionTimeout } from '../server-values.js'
@@ -112,7 +111,7 @@ export const answerCases = clientCases('answer-cases.ts', {
     const list = getChildren('/a')
     let answer = await stage.ask(list, 'CLIENT-66')
     // On a busy machine, a client's read timeout can expire during this answer. The rule allows for a lost connection.
-    if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss) {
+    if (isLost(answer)) {
       await stage.eventually(read, 'CLIENT-66')
       answer = await stage.ask(list, 'CLIENT-66')
     }

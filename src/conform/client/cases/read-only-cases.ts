@@ -2,7 +2,7 @@
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
-import { create, errorOf, exists } from '../calls.js'
+import { create, errorOf, exists, lossErrors } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
@@ -11,7 +11,7 @@ import { masked } from '../../suite/oracle/failure-code.js'
 
 const read = exists('/')
 const write = create('/b')
-const passing = [ErrorCode.ConnectionLoss, ErrorCode.NotReadOnly]
+const passing = [...lossErrors, ErrorCode.NotReadOnly]
 
 type Proxies = [FaultProxy, FaultProxy, ...FaultProxy[]]
 

@@ -1,6 +1,5 @@
 /** Test cases of `zoospec conform client` for the order of requests, and for requests in flight when a connection is lost. */
-import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { create, exists, getChildren, getData } from '../calls.js'
+import { create, exists, getChildren, getData, isLost } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 
@@ -9,8 +8,7 @@ const read = getData('/a')
 /** A read gets its result, or the client reports the lost connection. */
 async function expectRead(stage: ClientStage, call: number): Promise<void> {
   const answer = await stage.answer(call, 'CLIENT-66')
-  if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss)
-    stage.chooses('CLIENT-81', 'reads fail with ConnectionLoss')
+  if (isLost(answer)) stage.chooses('CLIENT-81', 'reads fail with ConnectionLoss')
 }
 
 export const requestCases = clientCases('request-cases.ts', {

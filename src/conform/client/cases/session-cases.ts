@@ -8,7 +8,7 @@
  */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
-import { exists, getData } from '../calls.js'
+import { errorOf, exists, getData, isLost, lossErrors } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import { sessionTimeout } from '../server-values.js'
 
@@ -44,13 +44,10 @@ export const sessionCases = clientCases('session-cases.ts', {
     )
     const hasNext = () => stage.welcomes.length > 1 || undefined
     if (await stage.soon(hasNext, sessionTimeout))
-      return void (await stage.eventually(read, 'CLIENT-66', [
-        ErrorCode.ConnectionLoss,
-        ErrorCode.SessionExpired,
-      ]))
+      return void (await stage.eventually(read, 'CLIENT-66', [...lossErrors, ErrorCode.SessionExpired]))
     const answer = await stage.ask(read)
-    if (answer.type === 'result' || answer.error === ErrorCode.ConnectionLoss) {
-      const found = answer.type === 'result' ? 'a result' : 'ConnectionLoss'
+    if (answer.type === 'result' || isLost(answer)) {
+      const found = answer.type === 'result' ? 'a result' : errorOf(answer)
       stage.deviates(
         'CLIENT-80',
         `not-expired ${answer.type}`,

@@ -17,7 +17,7 @@ import {
   WatcherType,
 } from '../../../../spec/vocabulary/index.js'
 import { formatError, formatValue } from '../../../compare/traces/format-event.js'
-import type { Answer, MultiPart, RequestCall } from '../calls.js'
+import { type Answer, isLost, type MultiPart, type RequestCall } from '../calls.js'
 
 const ofConnections = new Set(['ping', 'auth', 'sasl', 'setWatches', 'setWatches2', 'closeSession'])
 
@@ -123,14 +123,14 @@ const value = (expected: unknown, is = (given: unknown): boolean => given === ex
 const { NoNode, NoAuth, BadVersion, NodeExists, NotEmpty } = ErrorCode
 const everydayErrors = new Set<number>([NoNode, NoAuth, BadVersion, NodeExists, NotEmpty])
 
-/** An error code that ZooKeeper doesn't define may be reported as any error but ConnectionLoss. */
+/** An error code that ZooKeeper doesn't define may be reported as any error but a lost connection. */
 const failure = (err: number): Outcome => ({
   text: formatError(err),
   allows: (answer) =>
     answer.type === 'error' &&
     (answer.error === err ||
       (typeof answer.error === 'string' && !everydayErrors.has(err)) ||
-      (errorName(err) === undefined && answer.error !== ErrorCode.ConnectionLoss)),
+      (errorName(err) === undefined && !isLost(answer))),
 })
 
 /** Whether the adapter, not the library, has stumbled over null data: it has thrown, or printed its language's word for null. */

@@ -9,7 +9,7 @@
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
-import { type Answer, errorOf } from '../calls.js'
+import { type Answer, errorOf, isLost } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
@@ -140,7 +140,7 @@ export const validateOwnErrors: Check = (history) => {
         fails,
         outcomeOf(call, read.reply!, history.recording.chroot).text,
       )
-    if (error === ErrorCode.ConnectionLoss || error === ErrorCode.OperationTimeout) continue
+    if (isLost(told.answer)) continue
     const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
     if (reply && !isExpired(told.at))
       return finding(
