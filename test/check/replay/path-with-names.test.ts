@@ -4,6 +4,8 @@ import test from 'ava'
 import { check } from '../../../src/check/io/check.js'
 import { engine } from '../../../src/check/io/engine.js'
 import { formatPart } from '../../../src/check/model/changes.js'
+import { deadlock } from '../../../src/check/model/findings.js'
+import { counterexampleFrom } from '../../../src/check/replay/model-walk.js'
 import { retrace } from '../../../src/check/run/retrace.js'
 import { fileURLToPath } from 'node:url'
 
@@ -32,4 +34,38 @@ test('an unreachable goal calls each client what the steps call it', async (t) =
   t.is(violation.kind, 'goal')
   for (const client of ['client 1', 'client 2'])
     t.true(violation.found.includes(`${client}: ${formatPart(end![client]!)}`), violation.found)
+})
+
+test('a deadlock calls each client what the steps call it', (t) => {
+  const plain = {
+    name: 'two',
+    processes: ['client 1', 'client 2'],
+    initial: () => [['idle', 'idle']],
+    invariants: [],
+    actions: (state: string[]) => (state.includes('stuck') ? [] : [{ client: 0 }, { client: 1 }]),
+    next: (state: string[], { client }: { client: number }) => state.with(client, 'stuck'),
+    tell: (_: string[], { client }: { client: number }) => ({
+      text: `client ${client + 1} waits`,
+      rules: [],
+    }),
+    show: ([one, two]: string[]) => ({ 'client 1': one!, 'client 2': two! }),
+  }
+  const reduced = {
+    ...plain,
+    next: (state: string[], action: { client: number }) => plain.next(state, action).sort(),
+    unreduced: () => ({ bounds: {}, model: plain, key: (state: string[]) => state.toSorted().join() }),
+  }
+  const first = plain.initial()[0]!
+  const action = { client: 0 }
+  const found = deadlock(reduced, reduced.next(first, action))
+  t.is(found.found, 'client 1: idle; client 2: stuck')
+  const { steps, violation } = counterexampleFrom(
+    reduced,
+    { model: 'two', bounds: {} },
+    first,
+    [action],
+    found,
+  )
+  t.like(steps, [{ text: 'client 1 waits' }])
+  t.is(violation.found, 'client 1: stuck; client 2: idle')
 })
