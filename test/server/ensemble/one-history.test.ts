@@ -2,7 +2,7 @@
 // runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { Random } from '../../../src/base/random/random.js'
-import { chooseList } from '../../../src/simulate/ensemble/data-folder.js'
+import { chooseList, declareNew } from '../../../src/simulate/ensemble/data-folder.js'
 import { create } from '../../support/requests.js'
 import { seed } from '../../support/runs.js'
 import { SimulatedMachines } from '../../support/simulation/simulated-machines.js'
@@ -24,9 +24,13 @@ class Operated {
   }
 
   /** Restarts servers together, and gives them time for an election. With an empty list, they run standalone. */
-  async start(servers: readonly number[], list: readonly number[]): Promise<void> {
+  async start(
+    servers: readonly number[],
+    list: readonly number[],
+    observers?: readonly number[],
+  ): Promise<void> {
     await this.stop(...servers)
-    for (const sid of servers) this.at(sid).start(list)
+    for (const sid of servers) this.at(sid).start(list, observers)
     await this.machines.pass(8000)
   }
 
@@ -155,6 +159,25 @@ test('HISTORY-33: a survivor continues alone only with an override', async (t) =
   await servers.start([1], [1])
   t.deepEqual(servers.trees(1), ['a'])
 })
+
+for (const [how, isOverridden, trees] of [
+  ['stays out of their new ensemble', false, [null, '', '']],
+  ['gives them its data if it has an override', true, ['a', 'a', 'a']],
+] as const)
+  test(`HISTORY-31: an observer that becomes a voter beside emptied servers ${how}`, async (t) => {
+    const servers = new Operated(t)
+    await servers.start(three, [2, 3], [1])
+    await servers.visit(1, '/a')
+    await servers.stop(...three)
+    if (isOverridden) chooseList(servers.at(1).member.disk)
+    await servers.start([1], three)
+    for (const sid of [2, 3]) {
+      servers.at(sid).empty()
+      declareNew(servers.at(sid).member.disk)
+    }
+    await servers.start([2, 3], three)
+    t.deepEqual(servers.trees(...three), trees)
+  })
 
 test('HISTORY-32: an empty server votes for a sole voter, and for the other one of two, but for none of three', async (t) => {
   const servers = new Operated(t)

@@ -72,11 +72,11 @@ export class Machine {
     return this.member.server!['options'].configuration.isNewVoter(BigInt(this.sid))
   }
 
-  start(list = this.list): void {
+  start(list = this.list, observers: readonly number[] = []): void {
     this.list = list
     this.hasRefused = false
     if (list.length > 0) {
-      this.member.zooCfg.write(parseLines(list, []))
+      this.member.zooCfg.write(parseLines(list, observers))
       return this.member.start()
     }
     this.machines.network.join(hostOf(this.sid))
