@@ -29,8 +29,10 @@ interface LearnerHistory {
 }
 
 export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMessage> {
-  /** Packets that the leader may send after UPTODATE (BROADCAST-36), and didn't send before; undefined from UPTODATE on. */
-  heldBack: LeaderPacket[] | undefined = []
+  /** Packets that the leader may send after UPTODATE (BROADCAST-36), and didn't send before; defined from NEWLEADER until UPTODATE. */
+  heldBack: LeaderPacket[] | undefined
+  /** Whether NEWLEADER has overtaken the first of them, so that they can't just be slow. */
+  isOvertaken = false
   /** The tree that followed SNAP. */
   tree: DataTree | undefined
   private snapshot: SnapshotIntake | undefined

@@ -101,6 +101,11 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     return this.messages[this.readCount]
   }
 
+  /** Waits for the next message, and leaves it unread. */
+  async peek(): Promise<Heard | undefined> {
+    return (await this.nextWithin(this.options.replyTimeout)) ?? undefined
+  }
+
   /** Asserts that no message arrives within the given time. */
   async expectNothing(
     rule: string,

@@ -9,7 +9,7 @@ import type { Result } from '../../../src/conform/suite/result.js'
 import { runsWholeLists } from '../../support/runs.js'
 import { rotate } from '../../support/skips.js'
 import { mutatedServer } from '../mutated-server.js'
-import { patches, slipsOfCumulativeAcks, variantFile } from './patches.js'
+import { patches, slipsOfCumulativeAcks, slowEpochs, variantFile } from './patches.js'
 import { conformPeer, zoospec } from './run-command.js'
 
 const seed = 2
@@ -63,6 +63,14 @@ for (const [declare, [slip, patch]] of rotate(test.serial, Object.entries(slipsO
     const failure = await findFailure(t, await mutatedServer(t, patch), 'cumulative-acks')
     t.regex(failure, /^BROADCAST-(54 \S+ COMMIT|52 ack-missing)/)
   })
+
+test.serial('a schedule waits for the LEADERINFO of a leader with a slow disk', async (t) => {
+  t.timeout(300_000)
+  const launch = await mutatedServer(t, [...patches['always-snap'], slowEpochs])
+  const flags = ['--variant', variantFile(t, 'always-snap'), '--seed', `${seed}`, '--walks', '2']
+  const { text } = await conformPeer(launch, ...flags)
+  t.regex(text, / 2 cases passed, 0 failed/)
+})
 
 test.serial('a server that sends SNAP more often than its variant fails', async (t) => {
   const launch = await mutatedServer(t, patches['always-snap'])

@@ -54,6 +54,15 @@ export const patches = {
   'silent-uptodate': [patchOf('learner-role', 'ackUptodate() {', 'ackUptodate() { return;')],
 }
 
+/** Not a change of the protocol: the server only needs long to store an epoch. */
+export const slowEpochs: Mutant = {
+  id: 'slow-epochs',
+  file: 'src/server/storage/epoch-files.ts',
+  find: 'async writeAccepted(epoch) {',
+  replace: 'async writeAccepted(epoch) { await new Promise((resolve) => setTimeout(resolve, 700));',
+  rules: [],
+}
+
 const coversTwo =
   'if (message.zxid <= learner.acknowledged + 2n || message.zxid <= this.proposals.lastCommitted + 2n)'
 

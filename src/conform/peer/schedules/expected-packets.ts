@@ -57,17 +57,30 @@ export async function expectFromLeader(
 ): Promise<void> {
   const end = packets.findIndex(({ type }) => type === 'NEWLEADER')
   const synchronization = packets.slice(0, end + 1)
+  if (end !== -1) link.heldBack = []
   if (comparison === 'packets') for (const packet of synchronization) await expectNext(link, rule, packet)
   else if (end !== -1) await expectSynchronization(link, synchronization, learner, comparison)
   for (const packet of packets.slice(end + 1)) {
-    const isLast = packet.type === 'UPTODATE'
-    if (!isLast && (await isHeldBack(link))) link.heldBack!.push(packet)
+    if (packet.type === 'UPTODATE') await expectUpToDate(link, rule)
+    else if (await isHeldBack(link)) link.heldBack!.push(packet)
     else await expectNext(link, rule, packet)
-    if (!isLast) continue
-    for (const held of link.heldBack ?? []) await expectNext(link, 'BROADCAST-36', held)
-    link.heldBack = undefined
   }
 }
+
+async function expectUpToDate(link: LeaderConnection, rule: string): Promise<void> {
+  while (link.heldBack?.length && isSlow(link, await link.peek())) await expectSlowPackets(link)
+  await link.next(rule, 'UPTODATE')
+  for (const held of link.heldBack ?? []) await expectNext(link, 'BROADCAST-36', held)
+  link.heldBack = undefined
+}
+
+/** Checks the packets that seemed to be held back, but have arrived since. */
+export async function expectSlowPackets(link: LeaderConnection): Promise<void> {
+  while (isSlow(link, link.unread)) await expectNext(link, 'BROADCAST-36', link.heldBack!.shift()!)
+}
+
+const isSlow = (link: LeaderConnection, message: LeaderConnection['unread']): boolean =>
+  !link.isOvertaken && message !== undefined && message.type === link.heldBack?.[0]?.type
 
 async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPacket): Promise<void> {
   const found = await link.next(rule, packet.type)
@@ -77,8 +90,8 @@ async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPa
 }
 
 /**
- * A leader may delay outstanding proposals until after UPTODATE. `link.heldBack` collects them, and is undefined once that is
- * over. If one packet is held back, so are all later ones.
+ * A leader may delay outstanding proposals until after UPTODATE. `link.heldBack` collects them from NEWLEADER until
+ * then. If one packet is held back, so are all later ones.
  */
 async function isHeldBack(link: LeaderConnection): Promise<boolean> {
   if (link.heldBack === undefined || link.heldBack.length > 0) return link.heldBack !== undefined
@@ -104,7 +117,8 @@ async function expectSynchronization(
       [kind],
     )
   const pending = packets.filter(({ type }) => type === 'PROPOSAL').slice(-wanted.pending.length)
-  if (found.pending.length === 0 && wanted.pending.length > 0) link.heldBack = [...pending]
+  link.isOvertaken = found.pending.length === 0 && wanted.pending.length > 0
+  if (link.isOvertaken) link.heldBack = [...pending]
   else if (found.pending.join() !== wanted.pending.join())
     throw new DeviationError(
       'BROADCAST-36',

@@ -26,7 +26,7 @@ import { measureStalls } from '../../suite/measure-stalls.js'
 import { holdsWithin } from '../../suite/wait-until.js'
 import { nameOfWrite } from '../transactions.js'
 import { DiskTracker, type DiskHistory, historyOf } from './disk-tracker.js'
-import { expectFromLeader, expectFromLearner } from './expected-packets.js'
+import { expectFromLeader, expectFromLearner, expectSlowPackets } from './expected-packets.js'
 import { isSameHistory } from './same-history.js'
 import { sendAsLeader, sendAsLearner } from './sent-packets.js'
 import { testedOf } from './initial-disks.js'
@@ -148,6 +148,8 @@ export class ScheduleRun {
       this.changes.forbidsFirst(differences)
     )
       await holdsWithin(() => this.hasUnread, longSilenceMs)
+    for (const link of this.links.values())
+      if (link instanceof LeaderConnection) await expectSlowPackets(link)
     // A delay that shows on one connection can have ended another.
     for (const link of this.links.values())
       if (performance.now() - link.waitingSince > this.maxDelay) this.neglected.add(link)
